@@ -1,8 +1,8 @@
-/* The statements about a session: settings, locks of tables, and cursors. SessionWords decides which texts are read by these rules. */
+/* The statements about a session: settings, locks of tables, cursors, and DO. SessionWords decides which texts are read by these rules. */
 parser grammar Sessions;
 
 sessionText
-    : (setCharacteristics | setSetting | setConfig | resetSetting | showSetting | lockTables | declareCursor | fetchCursor | discard | alterDatabase)
+    : (setCharacteristics | setSetting | setConfig | resetSetting | showSetting | lockTables | declareCursor | fetchCursor | discard | alterDatabase | doBlock)
       SEMICOLON* EOF
     ;
 
@@ -73,6 +73,15 @@ cursorQuery
 
 fetchCursor
     : (FETCH | MOVE) (NEXT | FORWARD? (INTEGER | ALL)?) (FROM | IN)? sessionName
+    ;
+
+// The rule blockText reads the text. The word before a language is LANGUAGE.
+doBlock
+    : DO (language STRING | STRING language?)
+    ;
+
+language
+    : IDENTIFIER (sessionName | STRING)
     ;
 
 discard

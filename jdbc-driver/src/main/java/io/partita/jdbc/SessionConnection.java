@@ -285,6 +285,10 @@ final class SessionConnection extends TransactedConnection {
             throws SQLException {
         requireMayWrite(query);
 
+        if (query.lastPlan() instanceof Plan.RunningBlock running) {
+            new ConnectionBlock(this, execution).run(running);
+            return new Outcome.Done();
+        }
         execution.show(shownSettings());
         return transactions().execute(query, parameters, execution);
     }

@@ -232,6 +232,9 @@ final class StatementDispatch {
                 .on(Statement.SetSettings.class, (f, set) -> SessionFormatter.set(set, f.sql))
                 .on(Statement.AlterDatabase.class, (f, alter) -> SessionFormatter.alter(alter, f.sql))
                 .on(Statement.ShowSetting.class, (f, show) -> SessionFormatter.show(show, f.sql))
+                .on(
+                        Statement.Do.class,
+                        (f, block) -> f.sql.add("DO ").string(block.body().value()))
                 .on(Statement.DeclareCursor.class, (f, declare) -> SessionFormatter.declare(declare, f.sql))
                 .on(Statement.FetchCursor.class, (f, fetch) -> SessionFormatter.fetch(fetch, f.sql))
                 .on(Statement.Discard.class, (f, discard) -> SessionFormatter.discard(discard, f.sql))

@@ -1,12 +1,23 @@
 package io.partita.parser;
 
+import io.partita.parser.internal.BlockReader;
 import io.partita.parser.internal.StatementReader;
 import io.partita.parser.internal.StatementReader.Spelling;
 import io.partita.parser.internal.SyntaxFailure;
 import io.partita.parser.internal.Words;
+import io.partita.parser.script.NestedComments;
+import io.partita.parser.script.ScriptReader;
+import io.partita.parser.syntax.BlockStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Text to syntax tree. Stateless and safe to share between threads.
@@ -44,13 +55,48 @@ public final class StatementParser {
         return parse(text, Spelling.PARTIQL);
     }
 
+    /**
+     * Parses the body of a DO. The SQL in it is parsed later, as statements of their own.
+     *
+     * @throws SyntaxException if it is no block
+     */
+    public static BlockStep.Block parseBlock(Statement.Do statement) {
+        StringLiteral body = statement.body();
+        return reading(
+                () -> BlockReader.read(new StringLiteral(NestedComments.flatten(body.value()), body.position())));
+    }
+
+    /**
+     * Returns the paths that stand for values in a statement that may have parameters, in the order of the text. A definition has none.
+     *
+     * @throws SyntaxException as {@link #parse} does
+     */
+    public static List<PathExpression> valuePaths(String text, boolean isPostgresql) {
+        Map<Integer, PathExpression> paths = new TreeMap<>();
+        Statement statement = parse(
+                text,
+                isPostgresql ? Spelling.POSTGRESQL : Spelling.SQL,
+                path -> paths.put(path.position().offset(), path));
+        boolean isDefinition = !(statement instanceof Statement.CreateTableAs)
+                && Set.of("CREATE", "ALTER").contains(new ScriptReader(text).nextWord());
+        return isDefinition ? List.of() : List.copyOf(paths.values());
+    }
+
     private static Statement parse(String text, Spelling spelling) {
+        return parse(text, spelling, path -> {});
+    }
+
+    private static Statement parse(String text, Spelling spelling, Consumer<PathExpression> onPath) {
         if (text.length() > MAX_LENGTH) {
             throw new SyntaxException(
                     "the statement has " + text.length() + " characters; it may have " + MAX_LENGTH, Position.NONE);
         }
+        return reading(() -> StatementReader.read(text, MAX_DEPTH, spelling, onPath));
+    }
+
+    private static <T> T reading(Supplier<T> reader) {
         try {
-            return StatementReader.read(text, MAX_DEPTH, spelling);
+            return reader.get();
         } catch (SyntaxFailure e) {
             throw new SyntaxException(e.getMessage(), e.position(), e.isUnsupported());
         }

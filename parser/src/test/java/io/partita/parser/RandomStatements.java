@@ -605,6 +605,7 @@ final class RandomStatements {
                     Optional.of("shop"), Optional.of(new Statement.SettingValue("edition", Optional.of("3"))), NONE),
             new Statement.DropDatabase(dice.chance(50), dice.name(), dice.chance(50), NONE),
             new Statement.ShowSetting(dice.maybe(50, () -> "partita.edition"), NONE),
+            new Statement.Do(new Expression.StringLiteral("BEGIN RAISE 'no'; END", NONE), NONE),
             new Statement.DeclareCursor(name, dice.chance(50), "SELECT 1", NONE),
             new Statement.FetchCursor(name, dice.chance(50) ? 7 : Long.MAX_VALUE, dice.chance(50), NONE),
             new Statement.Discard(Statement.Discarded.CURSORS, Optional.of(name), NONE),

@@ -71,7 +71,7 @@ class RoundTripTest {
     @Test
     void theRandomTreesAreMadeOfAllRecords() {
         Set<String> made = new TreeSet<>();
-        for (long seed = 0; seed < 2000; seed++) {
+        for (long seed = 0; seed < 4000; seed++) {
             Shape.forEachRecord(
                     new RandomStatements(seed).statement(),
                     record -> made.add(record.getClass().getSimpleName()));

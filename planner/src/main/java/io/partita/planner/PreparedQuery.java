@@ -203,6 +203,12 @@ public final class PreparedQuery {
         return compiled.warnings();
     }
 
+    /** Grows with the names in the statement that are no columns, but which an open table takes as attributes. */
+    public int unknownNames() {
+        return compiled.samples().names().size()
+                + compiled.samples().withUndeclaredNames().size();
+    }
+
     public List<ParameterDescription> parameters() {
         return compiled.parameters();
     }

@@ -2,6 +2,7 @@ package io.partita.jdbc.error;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -17,6 +18,7 @@ import java.sql.SQLNonTransientException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * SQLTimeoutException, so a connection reports these only if it is lost, or for a time-out that the caller set.
  */
 public final class SqlErrors {
+    /** PostgreSQL's codes, where Partita's driver has its own in every dialect. */
+    private static final Map<String, String> AT_POSTGRESQL = Map.of(
+            "57P05", "57014", "0AP02", "0A000", "42P99", "0A000", "22018", "22P02", "07001", "42P02", "28000", "42501");
+
     private SqlErrors() {}
 
     /** A refusal by the driver itself. */
@@ -43,6 +49,31 @@ public final class SqlErrors {
     /** A refusal of a part of a value, with the name of the part. */
     public static SQLException within(String part, SQLException refusal) {
         return make(refusal.getSQLState(), part + ": " + refusal.getMessage(), refusal);
+    }
+
+    /** The same failure with another message. One of the connection stays as it is, because its class may carry more. */
+    public static SQLException reworded(SQLException failure, String message) {
+        if (failure instanceof SQLTimeoutException) {
+            return new SQLTimeoutException(message, failure.getSQLState(), failure);
+        }
+        return failure.getSQLState().startsWith("08") ? failure : make(failure.getSQLState(), message, failure);
+    }
+
+    /** The error of a RAISE. */
+    public static SQLException raised(String state, String message) {
+        return make(state, message, null);
+    }
+
+    /** The SQLSTATE of a failure as PostgreSQL's clients know it. */
+    public static String stateAtPostgresql(SQLException failure) {
+        String state = in(SessionOptions.Dialect.POSTGRESQL, failure).getSQLState();
+        return AT_POSTGRESQL.getOrDefault(state, state);
+    }
+
+    /** The same for the handlers of a block. */
+    public static String stateInHandlers(SQLException failure) {
+        String state = HandlerState.of(failure);
+        return state == null ? stateAtPostgresql(failure) : state;
     }
 
     /** A failure with the SQLSTATE that a dialect has for it. */

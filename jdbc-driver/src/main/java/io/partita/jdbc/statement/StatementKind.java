@@ -46,6 +46,7 @@ public enum StatementKind {
                 || plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.ChangingTemporaryViews
                 || plan instanceof Plan.OfPort
+                || plan instanceof Plan.RunningBlock
                 || plan instanceof Plan.LockingTables
                 || plan instanceof Plan.SettingConstraints) {
             return TRANSACTING;

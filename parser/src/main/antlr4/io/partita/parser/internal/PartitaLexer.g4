@@ -22,6 +22,7 @@ options {
 // Those from WILDCARD to GROUP_AS are given by NestedWords.
 // Those from UNDO to TEMPORARY_WORD are given by LeadingWords.
 // Those from CHAIN to TEMPORARY are given by SessionWords.
+// Those from ELSIF to STRICT are given by BlockWords.
 tokens {
     CHAIN,
     RESET,
@@ -100,6 +101,18 @@ tokens {
     JOB,
     JOBS,
     TEMPORARY_WORD,
+    ELSIF,
+    LOOP,
+    WHILE,
+    EXIT,
+    CONTINUE,
+    EXCEPTION,
+    RAISE,
+    RETURN,
+    PERFORM,
+    EXECUTE,
+    GET,
+    STRICT,
     ARRAY_BRACKETS
 }
 

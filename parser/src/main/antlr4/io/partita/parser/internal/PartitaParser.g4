@@ -10,7 +10,7 @@ options {
     tokenVocab = PartitaLexer;
 }
 
-import Definitions, Sessions;
+import Definitions, Sessions, Blocks;
 
 text
     : statement SEMICOLON* EOF

@@ -1,5 +1,8 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.Expression.PathExpression;
+import java.util.function.Consumer;
+
 /** The builders of one statement's tree, which call each other as the grammar's rules do. */
 final class Builders {
     private final NameBuilder names;
@@ -19,8 +22,10 @@ final class Builders {
     private final IndexBuilder indexes;
     private final NumberingBuilder numberings;
     private final StatementBuilder statements;
+    private final Consumer<PathExpression> onPath;
 
-    Builders(Source source, TokenList tokens, StatementReader.Spelling spelling) {
+    Builders(Source source, TokenList tokens, StatementReader.Spelling spelling, Consumer<PathExpression> onPath) {
+        this.onPath = onPath;
         names = new NameBuilder(
                 source,
                 spelling == StatementReader.Spelling.FOLDED,
@@ -41,6 +46,12 @@ final class Builders {
         indexes = new IndexBuilder(source, this);
         numberings = new NumberingBuilder(source, names);
         statements = new StatementBuilder(source, this);
+    }
+
+    /** Reports a path that stands for a value, and returns it. */
+    PathExpression read(PathExpression path) {
+        onPath.accept(path);
+        return path;
     }
 
     NameBuilder names() {

@@ -349,8 +349,8 @@ final class ExpressionBuilder {
     private Expression named(PartitaParser.ValueNameContext name, ParserRuleContext context, int at, int end) {
         Position position = source.position(name.start, last(context.getChild(end - 1)));
         if (!(context.getChild(at + 1) instanceof PartitaParser.ArgumentsContext arguments)) {
-            return new PathExpression(
-                    builders.names().name(name), builders.names().steps(context, at + 1, end), position);
+            return builders.read(new PathExpression(
+                    builders.names().name(name), builders.names().steps(context, at + 1, end), position));
         }
         Expression call = insertedOr(builders.calls().call(name.start, arguments));
         List<PathStep> steps = builders.names().steps(context, at + 2, end);

@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
@@ -78,8 +79,20 @@ final class SessionBuilder {
                     folded(declare.sessionName()), declare.WITH() != null, written(declare.cursorQuery()), position);
         } else if (context instanceof PartitaParser.FetchCursorContext fetch) {
             return new Statement.FetchCursor(folded(fetch.sessionName()), count(fetch), fetch.MOVE() != null, position);
+        } else if (context instanceof PartitaParser.DoBlockContext block) {
+            return doBlock(block);
         }
         return discard((PartitaParser.DiscardContext) context);
+    }
+
+    private Statement doBlock(PartitaParser.DoBlockContext block) {
+        if (block.language() != null && !words(block.language()).matches("LANGUAGE ['\"]?PLPGSQL['\"]?")) {
+            throw source.unsupported(block.language().start, "DO takes only LANGUAGE plpgsql");
+        }
+        Token body = block.STRING().getSymbol();
+        return new Statement.Do(
+                new Expression.StringLiteral(LiteralBuilder.unquote(source.text(body)), source.position(body)),
+                source.position(block));
     }
 
     private Statement alterDatabase(PartitaParser.AlterDatabaseContext alter) {
@@ -208,6 +221,7 @@ final class SessionBuilder {
                         "SCROLL and BINARY cursors are not supported; write DECLARE name CURSOR [WITH HOLD] FOR query");
             case PartitaLexer.FETCH, PartitaLexer.MOVE ->
                 source.unsupported(at, "a cursor only goes forward; write FETCH or MOVE [count | ALL] FROM name");
+            case PartitaLexer.DO -> source.failure(at, "write DO $$ BEGIN … END $$");
             case PartitaLexer.ALTER -> source.failure(at, ALTER_DATABASE);
             case PartitaLexer.DISCARD -> source.failure(at, "DISCARD takes ALL, SEQUENCES, PLANS or TEMPORARY");
             default -> source.failure(at, "the statement takes one name, or ALL");

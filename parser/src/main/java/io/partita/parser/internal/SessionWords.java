@@ -78,7 +78,7 @@ final class SessionWords {
             case "DECLARE" ->
                 IntStream.rangeClosed(2, CURSOR_OPTIONS)
                         .anyMatch(at -> word(tokens, at).equals("CURSOR"));
-            case "RESET", "FETCH", "MOVE", "CLOSE", "DEALLOCATE", "DISCARD" -> true;
+            case "RESET", "FETCH", "MOVE", "CLOSE", "DEALLOCATE", "DISCARD", "DO" -> true;
             default -> false;
         };
     }

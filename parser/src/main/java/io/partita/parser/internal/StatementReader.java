@@ -1,6 +1,8 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Statement;
+import java.util.function.Consumer;
 
 /** The whole way from text to tree: tokens, checks, grammar, tree. Stateless. */
 public final class StatementReader {
@@ -28,6 +30,11 @@ public final class StatementReader {
      * @throws SyntaxFailure if the text is not a statement
      */
     public static Statement read(String text, int maximumDepth, Spelling spelling) {
+        return read(text, maximumDepth, spelling, path -> {});
+    }
+
+    /** The same, which reports each path that stands for a value. */
+    public static Statement read(String text, int maximumDepth, Spelling spelling, Consumer<PathExpression> onPath) {
         boolean isSql = spelling != Spelling.PARTIQL;
         Source source = new Source(text);
         TokenList written = TokenList.of(source, isSql);
@@ -55,6 +62,6 @@ public final class StatementReader {
             tokens = NestedWords.resolve(tokens);
         }
         new TokenScan(source, tokens, maximumDepth).run();
-        return new Builders(source, tokens, spelling).statements().text(Grammar.parse(source, tokens));
+        return new Builders(source, tokens, spelling, onPath).statements().text(Grammar.parse(source, tokens));
     }
 }

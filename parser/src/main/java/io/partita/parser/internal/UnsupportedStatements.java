@@ -8,7 +8,6 @@ final class UnsupportedStatements {
     private static final String OBJECT =
             "(CREATE|ALTER|DROP|COMMENT ON)( OR REPLACE| DEFINER = \\S+( @ \\S+)?| CONSTRAINT| EVENT)* ";
     private static final String ALTER_TABLE = "ALTER TABLE( IF EXISTS)?( ONLY)? \\S+ ";
-    private static final String APPLICATION = "; move the code into the application";
     private static final String INHERITANCE =
             "inheritance is not supported; copy the columns with (LIKE table), and unite the tables in a view";
     private static final String PARTITIONS =
@@ -17,16 +16,20 @@ final class UnsupportedStatements {
     private static final List<Refused> REFUSED = List.of(
             new Refused(
                     OBJECT + "(FUNCTION|ALIAS|AGGREGATE|OPERATOR|CAST|(PROCEDURAL )?LANGUAGE) .*",
-                    "stored functions are not supported" + APPLICATION),
+                    "stored functions are not supported; use DO for code that runs once, a view or a generated column for a value, or the application"),
             new Refused(
                     "(PREPARE|EXECUTE) .*",
                     "PREPARE and EXECUTE are not supported as statements; use the prepared statements of your driver"),
-            new Refused(OBJECT + "PROCEDURE .*|CALL .*", "stored procedures are not supported" + APPLICATION),
+            new Refused(
+                    OBJECT + "PROCEDURE .*|CALL .*",
+                    "stored procedures are not supported; use DO for code that runs once, or the application"),
             new Refused(
                     "(" + OBJECT + "|" + ALTER_TABLE + "(EN|DIS)ABLE (ALWAYS |REPLICA )?)(TRIGGER|RULE) (?!ALL ).*",
-                    "SQL triggers and rules are not supported; 'partita trigger' runs a program for each change"),
+                    "SQL triggers and rules are not supported; use ON UPDATE CURRENT_TIMESTAMP for a time of change, a CHECK for a rule,"
+                            + " or a stream, for which 'partita trigger' runs a program"),
             new Refused(
-                    "(DO|DECLARE|DELIMITER) .*", "DO blocks and other procedural code are not supported" + APPLICATION),
+                    "(DECLARE|DELIMITER) .*",
+                    "procedural code stands only in a block; write DO $$ DECLARE … BEGIN … END $$"),
             new Refused(
                     OBJECT + "EXTENSION .*",
                     "this extension is not supported; Partita has only citext, and the random UUIDs of uuid-ossp and pgcrypto"),

@@ -58,6 +58,9 @@ public sealed interface Statement extends Node {
     /** DECLARE. The text of its query ends where the statement does. */
     record DeclareCursor(String name, boolean isHeld, String query, Position position) implements Statement {}
 
+    /** DO. Its body is read by itself, into a {@link BlockStep.Block}. */
+    record Do(Expression.StringLiteral body, Position position) implements Statement {}
+
     /** FETCH, or MOVE, which skips the rows. */
     record FetchCursor(String name, long count, boolean skips, Position position) implements Statement {}
 

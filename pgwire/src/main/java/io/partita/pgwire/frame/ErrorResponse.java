@@ -7,7 +7,7 @@ import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.Execution;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,10 +16,6 @@ import java.util.stream.Collectors;
 
 /** An error or a notice, as the fields that PostgreSQL's clients read. */
 public final class ErrorResponse {
-    /** Clients act on PostgreSQL's codes, where Partita's driver has its own. */
-    private static final Map<String, String> STATES = Map.of(
-            "57P05", "57014", "0AP02", "0A000", "42P99", "0A000", "22018", "22P02", "07001", "42P02", "28000", "42501");
-
     /** The words of PostgreSQL. With the name of its routine, they make drivers prepare the statement again. */
     public static final String CHANGED_RESULT = "cached plan must not change result type";
 
@@ -42,7 +38,11 @@ public final class ErrorResponse {
     }
 
     public static ErrorResponse warning(String state, String message) {
-        return new ErrorResponse(ServerMessage.NOTICE, "WARNING", state, ControlCharacters.escapedLines(message));
+        return new ErrorResponse(
+                ServerMessage.NOTICE,
+                Execution.Warning.severity(state),
+                state,
+                ControlCharacters.escapedLines(message));
     }
 
     /** The reason why a connection ends. */
@@ -57,9 +57,8 @@ public final class ErrorResponse {
      * @param offset where the statement begins in that text
      */
     public static ErrorResponse of(SQLException failure, String text, int offset) {
-        String state = SqlErrors.in(SessionOptions.Dialect.POSTGRESQL, failure).getSQLState();
-        ErrorResponse error = new ErrorResponse(
-                ServerMessage.ERROR, "ERROR", STATES.getOrDefault(state, state), failure.getMessage());
+        String state = SqlErrors.stateAtPostgresql(failure);
+        ErrorResponse error = new ErrorResponse(ServerMessage.ERROR, "ERROR", state, failure.getMessage());
         if (failure.getMessage().equals(CHANGED_RESULT)) {
             error.fields.put('R', "RevalidateCachedQuery");
         }

@@ -80,7 +80,7 @@ final class Activity {
     }
 
     void warn(String state, String message) {
-        if (settings.wantsWarnings()) {
+        if (settings.wants(state)) {
             ErrorResponse.warning(state, message).send(out);
         }
     }

@@ -177,7 +177,7 @@ final class Portal {
         }
         if (!(plan instanceof Plan.Reading reading
                 ? reading.accesses().all().isEmpty()
-                : StatementKind.of(plan) == StatementKind.TRANSACTING)) {
+                : StatementKind.of(plan) == StatementKind.TRANSACTING && !(plan instanceof Plan.RunningBlock))) {
             session.settings().costs().requireAllowance();
         }
         if (plan instanceof Plan.CopyingIn) {

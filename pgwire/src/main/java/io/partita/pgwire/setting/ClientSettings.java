@@ -111,8 +111,10 @@ public final class ClientSettings {
         connection.set(new Plan.ChangingSettings(List.of(), false, "RESET ALL"), newExecution());
     }
 
-    public boolean wantsWarnings() {
-        return !"error".equals(connection.settings().get(Setting.MESSAGES));
+    /** Whether the client wants a warning or notice with this SQLSTATE. */
+    public boolean wants(String state) {
+        String least = connection.settings().get(Setting.MESSAGES);
+        return !"error".equals(least) && !("warning".equals(least) && state.equals(Execution.Warning.NOTICE));
     }
 
     public boolean isReadOnlyByDefault() {

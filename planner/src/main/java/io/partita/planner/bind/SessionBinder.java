@@ -1,6 +1,7 @@
 package io.partita.planner.bind;
 
 import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
@@ -17,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Binds the statements about settings and cursors. */
+/** Binds the statements about settings and cursors, and DO. */
 record SessionBinder(Binding binding) {
     /** The listings of SHOW that are queries of the catalog. */
     private static final Map<String, String> LISTINGS = Map.of(
@@ -39,6 +40,8 @@ record SessionBinder(Binding binding) {
     BoundStatement bind(Statement statement) {
         if (statement instanceof Statement.SetSettings set) {
             return new BoundStatement.Planned(set(set));
+        } else if (statement instanceof Statement.Do block) {
+            return new BoundStatement.Planned(block(block));
         } else if (statement instanceof Statement.ShowSetting show
                 && show.name()
                         .filter(name -> name.startsWith(Setting.PROPERTY) && inForce(name) == null)
@@ -56,6 +59,17 @@ record SessionBinder(Binding binding) {
                 || statement instanceof Statement.FetchCursor
                 || statement instanceof Statement.Discard;
         return isOfPort ? new BoundStatement.Planned(new Plan.OfPort(statement)) : null;
+    }
+
+    private Plan block(Statement.Do block) {
+        try {
+            return new Plan.RunningBlock(StatementParser.parseBlock(block));
+        } catch (SyntaxException malformed) {
+            throw QueryException.of(
+                    malformed.isUnsupported() ? QueryErrorCode.NOT_SUPPORTED : QueryErrorCode.SYNTAX,
+                    malformed.getMessage(),
+                    malformed);
+        }
     }
 
     private Plan set(Statement.SetSettings set) {

@@ -223,6 +223,9 @@ public final class PlanExecutor {
             return translating(() -> new ExplicitLocks(transaction, workers.pause()).lock(tables, execution));
         } else if (plan instanceof Plan.TakingNumber taking) {
             return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
+        } else if (plan instanceof Plan.RunningBlock) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED, "DO needs a connection; send it through JDBC or PostgreSQL's port");
         } else if (plan instanceof Plan.OfPort) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,

@@ -233,6 +233,7 @@ final class SessionState {
                 || plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.ChangingTemporaryViews
                 || plan instanceof Plan.OfPort
+                || plan instanceof Plan.RunningBlock
                 || (plan instanceof Plan.LockingTables && !inTransaction)
                 || (request.isBatch() && (plan instanceof Plan.Reading || isOnlyRehearsed))) {
             throw new QueryException(

@@ -27,6 +27,7 @@ import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
@@ -89,7 +90,7 @@ final class ColumnAlterations {
                 || (draft.before != null
                         && draft.isSqlTable()
                         && draft.find(name).isPresent())) {
-            throw Refusal.twice("column", name);
+            throw Refusal.twice("column", name).inHandlers(HandlerState.DUPLICATE_COLUMN);
         } else if (Hidden.isName(name.text())) {
             throw Refusal.invalid(
                     "names that begin with " + Hidden.PREFIX + " belong to the driver; choose another name",

@@ -18,6 +18,7 @@ import io.partita.planner.model.constraint.PendingChange.Follower;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -99,7 +100,11 @@ final class ConstraintAlterations {
             return;
         }
         clause.name().filter(name -> find(name) != null).ifPresent(name -> {
-            throw Refusal.twice("constraint", name);
+            throw Refusal.twice("constraint", name)
+                    .inHandlers(
+                            rule instanceof ConstraintClause.Unique
+                                    ? HandlerState.DUPLICATE_INDEX
+                                    : HandlerState.DUPLICATE_OBJECT);
         });
         if (rule instanceof ConstraintClause.Unique unique) {
             List<String> columns = names(unique.columns());
@@ -203,9 +208,10 @@ final class ConstraintAlterations {
                 throw fixedKey(draft, clause.position());
             } else if (hasDeclaredKey()) {
                 throw Refusal.invalid(
-                        "the table has the primary key (" + String.join(", ", draft.key) + ") already"
-                                + (draft.before == null ? "" : "; put DROP PRIMARY KEY before this clause"),
-                        clause.position());
+                                "the table has the primary key (" + String.join(", ", draft.key) + ") already"
+                                        + (draft.before == null ? "" : "; put DROP PRIMARY KEY before this clause"),
+                                clause.position())
+                        .inHandlers(HandlerState.SECOND_PRIMARY_KEY);
             }
             setKey(columns, false, clause.position());
         }
@@ -442,7 +448,8 @@ final class ConstraintAlterations {
         String constraint = findAsListed(part);
         String index = indexes.find(part).map(IndexDefinition::name).orElse(null);
         if (find(name) != null || indexes.find(name).isPresent()) {
-            throw Refusal.twice("constraint or index", name);
+            throw Refusal.twice("constraint or index", name)
+                    .inHandlers(index == null ? HandlerState.DUPLICATE_OBJECT : HandlerState.DUPLICATE_INDEX);
         } else if (constraint == null && index == null) {
             throw unknown(part.text(), part.position());
         } else if (draft.keyName().equals(constraint) && hasDeclaredKey()) {

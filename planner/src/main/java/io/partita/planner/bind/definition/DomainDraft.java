@@ -10,6 +10,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.Domain;
@@ -85,7 +86,7 @@ final class DomainDraft {
 
     private void put(Identifier check, String condition) {
         if (checks.put(check.text(), condition) != null) {
-            throw Refusal.twice("constraint", check);
+            throw Refusal.twice("constraint", check).inHandlers(HandlerState.DUPLICATE_OBJECT);
         }
     }
 

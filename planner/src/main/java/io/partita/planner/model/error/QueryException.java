@@ -16,6 +16,7 @@ public final class QueryException extends RuntimeException {
     private final transient Position position;
     private transient @Nullable BrokenConstraint constraint;
     private @Nullable PostgresqlState postgresqlState;
+    private @Nullable HandlerState handlerState;
 
     public QueryException(QueryErrorCode code, String message) {
         this(code, message, Position.NONE, null);
@@ -86,6 +87,17 @@ public final class QueryException extends RuntimeException {
 
     public @Nullable PostgresqlState postgresqlState() {
         return postgresqlState;
+    }
+
+    /** Notes the SQLSTATE that the handlers of a block get in place of the code's. */
+    public QueryException inHandlers(HandlerState state) {
+        handlerState = state;
+        return this;
+    }
+
+    @Nullable
+    HandlerState handlerState() {
+        return handlerState;
     }
 
     /** Notes the constraint that a row breaks. */

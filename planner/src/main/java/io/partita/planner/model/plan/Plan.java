@@ -5,6 +5,7 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.syntax.BlockStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Dependents;
@@ -427,6 +428,9 @@ public sealed interface Plan {
 
     /** A statement about the cursors, prepared statements or properties of a session on PostgreSQL's port, which executes it. */
     record OfPort(Statement statement) implements Plan {}
+
+    /** DO, whose statements the connection prepares and executes one by one. */
+    record RunningBlock(BlockStep.Block block) implements Plan {}
 
     /** SET CONSTRAINTS. ALL has no names. */
     record SettingConstraints(Set<String> names, boolean defers) implements Plan {

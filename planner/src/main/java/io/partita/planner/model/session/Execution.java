@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * {@link CallLimit} under which it was made.
  */
 public final class Execution extends CallLimit {
+    /** A loop may warn in other words in each round. */
+    private static final int MOST_WARNINGS_OF_STEPS = 2_000;
+
     private final SessionOptions options;
     private final long maxRows;
     private final int fetchSize;
@@ -104,6 +107,46 @@ public final class Execution extends CallLimit {
         child.warned = warned;
         child.blocks = blocks();
         return child;
+    }
+
+    /** A statement of a block. */
+    public interface Step<T, E extends Exception> {
+        T run(Execution step) throws E;
+    }
+
+    /**
+     * Runs a statement of a block in a child, whose costs and warnings this execution takes over.
+     *
+     * @throws QueryException BUDGET_EXCEEDED if the earlier statements have spent the budget together
+     */
+    public <T, E extends Exception> T inStep(SessionOptions own, Step<T, E> statement) throws E {
+        Tally before = tally();
+        if (options.maxReadUnits() > 0 && before.consumed().readUnits() > options.maxReadUnits()) {
+            throw new QueryException(
+                    QueryErrorCode.BUDGET_EXCEEDED,
+                    "the statements of the block have read more than its budget of " + options.maxReadUnits()
+                            + " read units; split the block, or raise maxReadUnits");
+        }
+        Execution step = new Execution(own, 0, 0, deadline, timeZone);
+        step.parent = this;
+        step.drawn = drawn;
+        step.session = session;
+        step.writePace = writePace;
+        step.warned = warned;
+        step.listener = listener;
+        try {
+            return step.apply(() -> statement.run(step));
+        } finally {
+            // A child has passed on its own requests, but not the costs that a server has reported.
+            add(step.tally().since(tally().since(before)));
+            synchronized (warnings) {
+                step.warnings().forEach(warning -> {
+                    if (warnings.size() < MOST_WARNINGS_OF_STEPS) {
+                        warnings.putIfAbsent(warning, () -> warning);
+                    }
+                });
+            }
+        }
     }
 
     /** The setting of the session, also where a draft writes the statement in parts. */
@@ -311,12 +354,16 @@ public final class Execution extends CallLimit {
             // The workers of the statement stop with its thread.
             cancel();
             return new QueryException(QueryErrorCode.CANCELLED, "the statement was interrupted");
-        } else if (cancelled || (parent != null && parent.cancelled)) {
+        } else if (isCancelled()) {
             return new QueryException(QueryErrorCode.CANCELLED, "the statement was cancelled");
         }
         return deadline.hasPassed()
                 ? new QueryException(QueryErrorCode.TIMED_OUT, "the statement took longer than its time-out")
                 : null;
+    }
+
+    private boolean isCancelled() {
+        return cancelled || (parent != null && parent.isCancelled());
     }
 
     /** Begins a run that may be discarded. It lasts until {@link #endTrial}. Running the result takes back its costs and warnings. */
@@ -443,6 +490,13 @@ public final class Execution extends CallLimit {
         }
     }
 
+    /** Adds the message of a RAISE, even if it repeats an earlier one. */
+    public void tell(Warning message) {
+        synchronized (warnings) {
+            warnings.put(new Object(), () -> message);
+        }
+    }
+
     /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
     public boolean warnsOfTypes() {
         return options.dialect().isSql();
@@ -541,6 +595,12 @@ public final class Execution extends CallLimit {
 
     /** Something the caller should know, with an SQLSTATE of class 01. */
     public record Warning(String sqlState, String message) {
+        /** RAISE NOTICE, which is the one message outside of that class. */
+        public static final String NOTICE = "00000";
+
+        /** RAISE WARNING. */
+        public static final String RAISED = "01000";
+
         /** A scan that ran. */
         public static final String SCAN = "01P01";
         /** An attribute that the columns of {@code SELECT *} do not show. */
@@ -622,6 +682,11 @@ public final class Execution extends CallLimit {
         public static final String PLAIN_PLAN = "01P65";
 
         private static final Set<String> ADVICE = Set.of(SCAN, THROTTLED, DISCARDED_ITEMS, PLAIN_PLAN);
+
+        /** The word that a client shows before a message with this SQLSTATE. */
+        public static String severity(String sqlState) {
+            return sqlState.equals(NOTICE) ? "NOTICE" : "WARNING";
+        }
 
         public static Warning withoutEffect(String words) {
             return new Warning(

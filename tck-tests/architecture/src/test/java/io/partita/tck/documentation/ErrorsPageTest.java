@@ -12,6 +12,7 @@ import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.session.block.BlockError;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Set;
@@ -35,6 +36,9 @@ class ErrorsPageTest {
         }
         for (ErrorCode code : ErrorCode.values()) {
             codes.add(SqlErrors.of(new StoreException(code, "of the store")).getSQLState());
+        }
+        for (BlockError error : BlockError.values()) {
+            codes.add(error.sqlState());
         }
         codes.add(SqlTable.UNREADABLE_SCHEMA);
         for (Field warning : Warning.class.getFields()) {

@@ -68,7 +68,9 @@ class SqlExamplesTest {
             text.append(comment.replaceFirst("")).append('\n');
             boolean isLast =
                     example.lines().stream().skip(i + 1L).allMatch(below -> below.isBlank() || below.startsWith("--"));
+            boolean isInBlock = text.toString().split("\\$\\$", -1).length % 2 == 0;
             if (!text.toString().isBlank()
+                    && !isInBlock
                     && (isLast
                             || text.toString()
                                     .stripTrailing()

@@ -4,8 +4,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * explain a failure. So the caller opens it in a {@code try} before it executes the statement.
  */
 public final class StatementWarnings implements AutoCloseable {
+    /** The SQLSTATE of RAISE NOTICE. */
+    private static final String NOTICE = "00000";
+
     private final Statement statement;
     private final Consumer<String> report;
     private @Nullable ResultSet rows;
@@ -31,17 +34,21 @@ public final class StatementWarnings implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        Set<String> lines = new LinkedHashSet<>();
-        collect(statement.getWarnings(), lines);
+        List<String> lines = lines(statement.getWarnings());
         if (rows != null && !rows.isClosed()) {
-            collect(rows.getWarnings(), lines);
+            lines(rows.getWarnings()).stream()
+                    .filter(line -> !lines.contains(line))
+                    .forEachOrdered(lines::add);
         }
         lines.forEach(report);
     }
 
-    private static void collect(@Nullable SQLWarning first, Set<String> lines) {
+    private static List<String> lines(@Nullable SQLWarning first) {
+        List<String> lines = new ArrayList<>();
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            lines.add("WARNING " + warning.getSQLState() + ": " + warning.getMessage());
+            String kind = NOTICE.equals(warning.getSQLState()) ? "NOTICE" : "WARNING " + warning.getSQLState();
+            lines.add(kind + ": " + warning.getMessage());
         }
+        return lines;
     }
 }

@@ -97,6 +97,7 @@ final class PlanOutline {
             return Outline.of("LockTables");
         } else if (plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.ChangingTemporaryViews
+                || plan instanceof Plan.RunningBlock
                 || plan instanceof Plan.OfPort) {
             return Outline.of("Session");
         } else if (plan instanceof Plan.TakingNumber taking) {

@@ -1,0 +1,100 @@
+package io.partita.session.block;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.PostgresqlText;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.Jsonb;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.time.ZoneId;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of an expression or a variable.
+ *
+ * @param column describes it as the query did that gave it
+ * @param type to which a statement casts it, or null if the place of its parameter decides, as it does for a quoted literal
+ */
+record BlockValue(
+        @Nullable AttributeValue value,
+        ColumnDescription column,
+        @Nullable String type) {
+    static final BlockValue NULL = of(null, SqlType.ANY);
+
+    static BlockValue of(@Nullable AttributeValue value, SqlType type) {
+        return new BlockValue(value, new ColumnDescription("", type, null, null), typeOf(type));
+    }
+
+    /** The NULL of a column of a result, with the type that its table declares if it comes from one. */
+    static BlockValue of(ColumnDescription described, SqlCatalog catalog) {
+        Optional<Column> declared = described.table() == null
+                        || described.attribute() == null
+                        || described.source() != null
+                        || !catalog.hasTable(described.table())
+                ? Optional.empty()
+                : Optional.of(catalog.table(described.table()))
+                        .filter(SqlTable::isSqlTable)
+                        .flatMap(table -> table.column(described.attribute()));
+        ColumnDescription column = declared.map(own -> described.withForm(own.form()))
+                .orElse(described)
+                .inItsForm();
+        ValueForm form = column.form();
+        String type = form.enumType() != null
+                ? '"' + form.enumType().name().replace("\"", "\"\"") + '"'
+                : typeOf(form.element() == null ? column.certainType() : form.element());
+        if (form.element() != null) {
+            type = Objects.requireNonNullElse(type, form.element() == SqlType.BINARY ? "BYTEA" : "TEXT") + "[]";
+        }
+        boolean saysMore =
+                form.enumType() == null && (column.type() == SqlType.STRING || column.type() == SqlType.NUMBER);
+        return new BlockValue(
+                null,
+                column,
+                declared.filter(own -> saysMore && own.userType() == null)
+                        .map(Column::declaredType)
+                        .orElse(type));
+    }
+
+    /** Another value of the same type. */
+    BlockValue with(@Nullable AttributeValue other) {
+        return new BlockValue(Truth.isKnown(other) ? other : null, column, type);
+    }
+
+    private static @Nullable String typeOf(SqlType type) {
+        return switch (type) {
+            case INTEGER, BIGINT, BOOLEAN, DATE, TIME, LOCAL_TIMESTAMP, TIMESTAMPTZ, INTERVAL -> type.sqlName();
+            case NUMBER -> "NUMERIC";
+            case DOUBLE -> "DOUBLE PRECISION";
+            case JSON -> "JSONB";
+            default -> null;
+        };
+    }
+
+    /** The SQL that stands for it in a statement. */
+    String placeholder() {
+        return type == null ? "(?)" : "CAST(? AS " + type + ")";
+    }
+
+    /** JSON travels as text, because a cast would read the content of a JSON string as JSON again. */
+    @Nullable
+    AttributeValue parameter() {
+        return value != null && column.type() == SqlType.JSON ? AttributeValue.of(Jsonb.text(value)) : value;
+    }
+
+    /** Its text as PostgreSQL prints it, or null for NULL. */
+    @Nullable
+    String text(ZoneId zone) {
+        AttributeValue shown = parameter();
+        String text = shown == null ? null : PostgresqlText.of(shown, column.type(), column.form(), () -> zone);
+        if (text != null || shown == null) {
+            return text;
+        }
+        return shown instanceof AttributeValue.StringValue plain ? plain.value() : Jsonb.text(shown);
+    }
+}

@@ -1,0 +1,136 @@
+package io.partita.session.block;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares the SQL of a block with parameters in the places of its variables. For one execution. */
+final class VariableParameters {
+    /** Without one of these words, a statement has no column that a name could mean. */
+    private static final Pattern HAS_COLUMNS = Pattern.compile("(?i)\\b(FROM|UPDATE|RETURNING|CONFLICT|MERGE)\\b");
+
+    private final BlockTarget target;
+    private final Execution execution;
+    private final Map<String, List<PathExpression>> paths = new HashMap<>();
+    private final Set<String> unambiguous = new HashSet<>();
+
+    /** A statement with the values of its parameters. */
+    record Bound(PreparedQuery query, List<@Nullable AttributeValue> parameters) {}
+
+    private record Use(Identifier name, int end, BlockValue value) {}
+
+    VariableParameters(BlockTarget target, Execution execution) {
+        this.target = target;
+        this.execution = execution;
+    }
+
+    Bound bind(String sql, Variables variables) throws BlockFailure {
+        List<Use> uses = new ArrayList<>();
+        for (PathExpression path : paths.computeIfAbsent(sql, this::paths)) {
+            Variables.Variable variable = variables.find(path.root().folded().text());
+            if (variable != null) {
+                uses.add(
+                        variable.type == null
+                                ? field(path, variable.values)
+                                : use(path, path.root(), variable.values.get(0)));
+            }
+        }
+        String text = replaced(sql, uses);
+        PreparedQuery query = target.prepare(text);
+        if (!uses.isEmpty() && !unambiguous.contains(text)) {
+            refuseAmbiguous(sql, HAS_COLUMNS.matcher(sql).find() ? uses : List.of(), query);
+            unambiguous.add(text);
+        }
+        return new Bound(
+                query, uses.stream().map(use -> use.value().parameter()).toList());
+    }
+
+    private List<PathExpression> paths(String sql) {
+        try {
+            return StatementParser.valuePaths(
+                    Qualifiers.inAnyDatabase(sql), execution.options().dialect() == SessionOptions.Dialect.POSTGRESQL);
+        } catch (SyntaxException malformed) {
+            // Preparing the statement reports the mistake.
+            return List.of();
+        }
+    }
+
+    private static Use use(PathExpression path, Identifier last, BlockValue value) {
+        Position at = last.position();
+        return new Use(path.root(), at.offset() + at.length(), value);
+    }
+
+    private static Use field(PathExpression path, List<BlockValue> row) throws BlockFailure {
+        String record = path.root().text();
+        if (row.isEmpty()) {
+            throw BlockError.NO_VALUE_YET.of(
+                    "the record " + record + " has no row yet; fill it with SELECT … INTO or FOR");
+        }
+        if (path.steps().isEmpty() || !(path.steps().get(0) instanceof Expression.NameStep step)) {
+            throw BlockError.NOT_IN_BLOCK.of("a whole record is no value; name its fields, as in " + record + ".id");
+        }
+        Identifier name = step.name();
+        return row.stream()
+                .filter(field -> field.column().label().equals(name.folded().text()))
+                .findFirst()
+                .or(() -> row.stream()
+                        .filter(field ->
+                                !name.quoted() && field.column().label().equalsIgnoreCase(name.text()))
+                        .findFirst())
+                .map(field -> use(path, name, field))
+                .orElseThrow(
+                        () -> BlockError.NO_SUCH_COLUMN.of("the record " + record + " has no field " + name.text()));
+    }
+
+    private static String replaced(String sql, List<Use> uses) {
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (Use use : uses) {
+            text.append(sql, copied, use.name().position().offset())
+                    .append(use.value().placeholder());
+            copied = use.end();
+        }
+        return text.append(sql, copied, sql.length()).toString();
+    }
+
+    /** {@code WHERE id = id} must not hold for every row. A name is also that of a column if the binder takes it without the variable. */
+    private void refuseAmbiguous(String sql, List<Use> uses, PreparedQuery query) throws BlockFailure {
+        for (Use use : uses) {
+            execution.checkRunning();
+            List<Use> others = new ArrayList<>(uses);
+            others.remove(use);
+            if (isColumn(replaced(sql, others), query)) {
+                throw BlockError.AMBIGUOUS_NAME.of(
+                        use.name().text()
+                                + " is both a variable and a column here; rename the variable, or put the table before the column");
+            }
+        }
+    }
+
+    private boolean isColumn(String text, PreparedQuery withVariable) throws BlockFailure {
+        try {
+            return target.prepare(text).unknownNames() <= withVariable.unknownNames();
+        } catch (BlockFailure refusal) {
+            if (refusal.sqlState().matches("(42|22|0A)...")) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+}
