@@ -90,6 +90,13 @@ public final class LockQueues {
         boolean hasRows() {
             return places.keySet().stream().anyMatch(LockQueues::isOfRow);
         }
+
+        /** Each writer announces itself with a weak lock of its table, before it is put off at its first row. */
+        boolean excludesWriters() {
+            return hasRows()
+                    || places.keySet().stream()
+                            .anyMatch(lock -> lock.key() == null && !lock.mode().isWeak());
+        }
     }
 
     private static final class Place {
@@ -171,13 +178,13 @@ public final class LockQueues {
         return !place.queue.contains(place);
     }
 
-    /** Whether a transaction has held rows for so long. A new leader would let writers pass it. Advisory locks do not count, because they may never end. */
+    /** Whether a transaction has held rows or a whole table for so long. A new leader would let writers pass it. Advisory locks do not count, because they may never end. */
     public synchronized boolean hasHolderOlderThan(Duration age) {
         long now = nanoTime.getAsLong();
         expire(now);
         return owners.values().stream()
                 .filter(owner -> now - owner.since >= age.toNanos())
-                .anyMatch(Owner::hasRows);
+                .anyMatch(Owner::excludesWriters);
     }
 
     private static boolean isOfRow(Lock lock) {

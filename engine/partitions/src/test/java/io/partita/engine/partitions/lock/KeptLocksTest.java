@@ -76,6 +76,21 @@ class KeptLocksTest {
     }
 
     @Test
+    void theLockOfAWholeTableKeepsTheLeaderButAnAnnouncementDoesNot() {
+        answer("holder", Step.END);
+        answer("rival", Step.END);
+        assertThat(answer("writer", Step.TRY, new Lock("u", null, LockMode.ROW_EXCLUSIVE))
+                        .held())
+                .isOne();
+        assertThat(queues.hasHolderOlderThan(Duration.ZERO)).isFalse();
+
+        assertThat(answer("migration", Step.TRY, new Lock("v", null, LockMode.EXCLUSIVE))
+                        .held())
+                .isOne();
+        assertThat(queues.hasHolderOlderThan(Duration.ZERO)).isTrue();
+    }
+
+    @Test
     void aDrainPutsOffOnlyTransactionsWithoutRows() {
         Lock other = new Lock("t", PrimaryKey.of(AttributeValue.of(2)), LockMode.FOR_NO_KEY_UPDATE);
         queues.drainFor(Duration.ofSeconds(1));
