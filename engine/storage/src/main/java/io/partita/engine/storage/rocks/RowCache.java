@@ -5,7 +5,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.partita.engine.storage.WriteBatch;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCache {
     private static final int STRIPES = 4096;
+    private static final byte[] NO_END = {};
     /** What the cache and the two arrays take besides their contents. */
     private static final int ROW_OVERHEAD_BYTES = 120;
     /** Larger rows gain little by being cached. */
@@ -114,15 +119,15 @@ final class RowCache {
     /**
      * Removes what a batch is about to change, and keeps it out until {@link #end}.
      *
-     * @return the keys that were cached
+     * @return the keys that were cached; none if the batch removes a range, which may cover their new values
      */
     Set<RowKey> begin(WriteBatch batch) {
         commits = commits | 1;
         Set<RowKey> cached = new HashSet<>();
+        NavigableMap<byte[], byte[]> ranges = new TreeMap<>(Arrays::compareUnsigned);
         for (WriteBatch.Change change : batch.changes()) {
             if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
-                beginAll();
-                removeRange(change);
+                ranges.merge(change.key(), Objects.requireNonNullElse(change.operand(), NO_END), RowCache::laterEnd);
             } else {
                 RowKey key = key(change.key());
                 beginStripe(stripe(key));
@@ -131,7 +136,12 @@ final class RowCache {
                 }
             }
         }
-        return cached;
+        if (ranges.isEmpty()) {
+            return cached;
+        }
+        beginAll();
+        removeRanges(ranges);
+        return Set.of();
     }
 
     /**
@@ -149,7 +159,6 @@ final class RowCache {
         for (WriteBatch.Change change : batch.changes()) {
             byte @Nullable [] operand = change.operand();
             if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
-                removeRange(change);
                 all = true;
             } else if ((spaces & spaceBit(change.key())) != 0) {
                 RowKey key = key(change.key());
@@ -185,14 +194,23 @@ final class RowCache {
         commits = (commits | 1) + 1;
     }
 
-    private void removeRange(WriteBatch.Change range) {
-        byte[] from = range.key();
-        byte @Nullable [] to = range.operand();
-        rows.asMap()
-                .keySet()
-                .removeIf(key -> key.store == store
-                        && Arrays.compareUnsigned(key.bytes(), from) >= 0
-                        && (to == null || to.length == 0 || Arrays.compareUnsigned(key.bytes(), to) < 0));
+    /** Walks the cache once for all ranges, because dropping a table removes some for each of its partitions. */
+    private void removeRanges(NavigableMap<byte[], byte[]> ends) {
+        // Each beginning gets the latest end so far, so the last beginning before a key decides.
+        byte[] reach = ends.firstEntry().getValue();
+        for (Map.Entry<byte[], byte[]> range : ends.entrySet()) {
+            reach = laterEnd(reach, range.getValue());
+            range.setValue(reach);
+        }
+        rows.asMap().keySet().removeIf(key -> {
+            Map.Entry<byte[], byte[]> range = key.store == store ? ends.floorEntry(key.bytes()) : null;
+            return range != null
+                    && (range.getValue().length == 0 || Arrays.compareUnsigned(key.bytes(), range.getValue()) < 0);
+        });
+    }
+
+    private static byte[] laterEnd(byte[] one, byte[] other) {
+        return one.length == 0 || (other.length > 0 && Arrays.compareUnsigned(one, other) > 0) ? one : other;
     }
 
     private void beginAll() {

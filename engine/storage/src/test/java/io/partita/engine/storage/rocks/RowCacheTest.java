@@ -78,6 +78,21 @@ class RowCacheTest {
     }
 
     @Test
+    void forgetsTheRowsOfOverlappingRangesAndAPutThatOneCovers() {
+        offer(key, "old");
+        offer(other, "old");
+        WriteBatch batch = new WriteBatch();
+        batch.put(key.bytes(), bytes("new"));
+        batch.deleteRange(bytes("b"), bytes("c"));
+        batch.deleteRange(bytes("a"), bytes("l"));
+        batch.deleteRange(bytes("a"), bytes("b"));
+        batch.deleteRange(bytes("x"), new byte[0]);
+        cache.end(batch, cache.begin(batch));
+        assertThat(cache.get(key)).isNull();
+        assertThat(cache.get(other)).isEqualTo(bytes("old"));
+    }
+
+    @Test
     void forgetsTheRowsOfARangeAndKeepsTheOthers() {
         offer(key, "old");
         offer(other, "old");
