@@ -43,6 +43,7 @@ enum BenchmarkSection {
     CONSTRAINTS,
     LARGE,
     ONLINE,
+    DEFINITIONS,
     CHANGES,
     CACHE,
     REGIONS,
@@ -109,6 +110,7 @@ enum BenchmarkSection {
             case SNAPSHOTS -> new SnapshotsBesideWrites(settings, report, directory.resolve("snapshots")).run();
             case CONSTRAINTS -> new Constraints(settings, report, directory).run();
             case LARGE -> new LargeTransactions(settings, report, directory).run();
+            case DEFINITIONS -> new DefinitionSteps(report, directory).run();
             case ONLINE -> new OnlineChanges(settings, report, directory).run();
             case CHANGES -> new Changes(settings, report, directory).run();
             case CACHE -> new CachedReads(settings, report, directory).run();

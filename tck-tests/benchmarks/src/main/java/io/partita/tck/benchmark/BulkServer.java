@@ -35,7 +35,7 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
     }
 
     /** The options that the launcher gives to a server. */
-    private static String[] tuning() throws IOException {
+    static String[] tuning() throws IOException {
         List<String> options = new ArrayList<>();
         if (Runtime.getRuntime().availableProcessors() <= 4) {
             options.addAll(List.of("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=700"));

@@ -4,6 +4,7 @@ import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A watch that takes the names of tables without their prefix. */
 record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogWatch {
@@ -35,6 +36,11 @@ record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogW
     @Override
     public List<TableDefinition> forks() {
         return watch.forks();
+    }
+
+    @Override
+    public @Nullable TableDefinition definitionOf(String table) {
+        return watch.definitionOf(prefix.stored(table));
     }
 
     @Override

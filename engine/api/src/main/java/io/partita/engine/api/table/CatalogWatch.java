@@ -1,6 +1,7 @@
 package io.partita.engine.api.table;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a client that caches definitions when the engine's catalog has changed. Safe for any number of threads. */
 @FunctionalInterface
@@ -40,6 +41,11 @@ public interface CatalogWatch {
     /** The same for the forks, which {@link #tables} leaves out. */
     default List<TableDefinition> forks() {
         return List.of();
+    }
+
+    /** Returns one of {@link #tables}, or null. It is the same object for as long as the table stays as it is. */
+    default @Nullable TableDefinition definitionOf(String table) {
+        return null;
     }
 
     /** Waits until this node has all changes that were {@linkplain #publish published}. It usually has them already. */

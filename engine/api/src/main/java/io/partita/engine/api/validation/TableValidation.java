@@ -31,6 +31,9 @@ public final class TableValidation {
     /** The most global indexes of a table. */
     public static final int MAX_GLOBAL_INDEXES = 20;
 
+    /** The same for a SQL table that only Partita's engine can hold. */
+    private static final int MAX_SQL_INDEXES = 100;
+
     /** The most attributes of the partition key of a global index, and of its sort key. */
     public static final int MAX_KEY_PARTS = 4;
 
@@ -183,6 +186,11 @@ public final class TableValidation {
         }
     }
 
+    /** How many global indexes a table with these options may have. */
+    public static int mostGlobalIndexes(Map<String, String> options) {
+        return options.containsKey(TableSchema.ANY_INDEX_KEYS) ? MAX_SQL_INDEXES : MAX_GLOBAL_INDEXES;
+    }
+
     private static void checkCounts(TableDefinition table) {
         long globals =
                 table.indexes().stream().filter(IndexDefinition::isGlobal).count();
@@ -190,9 +198,10 @@ public final class TableValidation {
             throw StoreException.validation(
                     INVALID + "Number of LocalSecondaryIndexes exceeds per-table limit of " + MAX_LOCAL_INDEXES);
         }
-        if (globals > MAX_GLOBAL_INDEXES) {
+        int most = mostGlobalIndexes(table.schema().options());
+        if (globals > most) {
             throw StoreException.validation(
-                    INVALID + "GlobalSecondaryIndex count exceeds the per-table limit of " + MAX_GLOBAL_INDEXES);
+                    INVALID + "GlobalSecondaryIndex count exceeds the per-table limit of " + most);
         }
         int included = table.indexes().stream()
                 .mapToInt(index -> index.projection().included().size())

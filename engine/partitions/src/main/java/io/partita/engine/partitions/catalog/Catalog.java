@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,17 +27,23 @@ import org.jspecify.annotations.Nullable;
  * holds and what the command says, so that every replica comes to the same one.
  */
 public final class Catalog {
+    private static final Comparator<Table> ORDER =
+            Comparator.comparing(Table::name).thenComparingInt(Table::id);
+
     /** A catalog without tables. */
     public static final Catalog EMPTY =
             new Catalog(new Counters(1, 0), Tombstones.NOTHING, List.of(), TableStreams.NONE);
 
     private final Counters counters;
     private final Tombstones tombstones;
+
+    /** With the forks, which {@link #tables} may leave out. */
+    private final List<Table> all;
+
     private final List<Table> tables;
     private final TableStreams streams;
-    private final Map<String, Table> byName = new HashMap<>();
-    private final Map<Integer, Table> byId = new HashMap<>();
-    private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
+    private final Map<String, Table> byName;
+    private final Map<Integer, Table> byId;
     private final KeyspacePlaces byKey;
     private final boolean hasConversions;
     private final Forks forks;
@@ -46,31 +54,69 @@ public final class Catalog {
     private volatile @Nullable Localities localities;
 
     Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables, TableStreams streams) {
-        this(counters, tombstones, tables, streams, true);
+        this(counters, tombstones, streams, null, List.of(), tables, true);
     }
 
+    /**
+     * Derives a catalog from another, so that a change does not index all tables again.
+     *
+     * @param base null for none
+     * @param removed tables of the base, which has no other with the id of an added one
+     */
     private Catalog(
             Counters counters,
             Tombstones tombstones,
-            Collection<Table> tables,
             TableStreams streams,
+            @Nullable Catalog base,
+            Collection<Table> removed,
+            Collection<Table> added,
             boolean listsForks) {
         this.streams = streams;
         this.counters = counters;
         this.tombstones = tombstones;
-        List<Table> all = tables.stream()
-                .sorted(Comparator.comparing(Table::name).thenComparingInt(Table::id))
-                .toList();
+        this.byId = base == null ? new HashMap<>() : new HashMap<>(base.byId);
+        List<Table> sorted = new ArrayList<>(base == null ? List.of() : base.all);
+        for (Table table : removed) {
+            byId.remove(table.id());
+            sorted.remove(Collections.binarySearch(sorted, table, ORDER));
+        }
+        for (Table table : added.stream().sorted(ORDER).toList()) {
+            byId.put(table.id(), table);
+            sorted.add(-Collections.binarySearch(sorted, table, ORDER) - 1, table);
+        }
+        this.all = Collections.unmodifiableList(sorted);
         this.tables =
                 listsForks ? all : all.stream().filter(table -> !table.isFork()).toList();
         this.forks = new Forks(all);
-        for (Table table : all) {
+        this.byName = new HashMap<>(2 * sorted.size());
+        boolean isConverted = false;
+        for (Table table : sorted) {
             byName.put(table.name(), table);
-            byId.put(table.id(), table);
+            isConverted |= table.conversions().generation() > 0;
         }
-        this.hasConversions = all.stream().anyMatch(table -> table.conversions().generation() > 0);
-        this.byKey = new KeyspacePlaces(all);
-        byKey.forEach(place -> places.put(place.partition().id(), place));
+        this.hasConversions = isConverted;
+        this.byKey = (base == null ? KeyspacePlaces.NONE : base.byKey).after(removed, added, all);
+    }
+
+    /** The next catalog, without the tables of some ids, and with others in the place of those of their ids. */
+    private Catalog next(
+            Counters next,
+            Tombstones given,
+            TableStreams current,
+            Collection<Integer> without,
+            Collection<Table> with) {
+        Map<Integer, Table> added = new HashMap<>();
+        with.forEach(table -> added.put(table.id(), table));
+        List<Table> removed = Stream.concat(without.stream(), added.keySet().stream())
+                .distinct()
+                .map(byId::get)
+                .filter(Objects::nonNull)
+                .toList();
+        return new Catalog(next, given, current, this, removed, added.values(), true);
+    }
+
+    private Counters afterChange() {
+        return new Counters(counters.nextId(), counters.version() + 1);
     }
 
     /**
@@ -156,12 +202,12 @@ public final class Catalog {
 
     /** All partitions of tables and of global indexes, by their ids. */
     public NavigableMap<Integer, PartitionPlace> partitions() {
-        return Collections.unmodifiableNavigableMap(places);
+        return byKey.byPartition();
     }
 
     /** What the partition of this id is a part of, or null if there is none. */
     public @Nullable PartitionPlace place(int partition) {
-        return places.get(partition);
+        return byKey.ofPartition(partition);
     }
 
     /**
@@ -214,41 +260,21 @@ public final class Catalog {
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
-    private Catalog withoutTable(Table table) {
-        Map<Integer, Table> others = new HashMap<>(byId);
-        others.remove(table.id());
-        return new Catalog(
-                new Counters(counters.nextId(), counters.version() + 1), tombstones, others.values(), streams);
-    }
-
     /** Without a dropped table. Resource policies end with their table, so the streams that they guard end too. */
     public Catalog withDropped(Table table) {
-        Catalog next = withoutTable(table);
-        return table.definition().settings().policies().isEmpty()
-                ? next
-                : new Catalog(next.counters, tombstones, next.tables, streams.without(table.name()));
+        TableStreams rest =
+                table.definition().settings().policies().isEmpty() ? streams : streams.without(table.name());
+        return next(afterChange(), tombstones, rest, List.of(table.id()), List.of());
     }
 
     /** With a copy of a table as another catalog has it, in the place of the one that was here. */
     public Catalog withCopy(Table table) {
-        Map<Integer, Table> all = new HashMap<>(byId);
-        all.put(table.id(), table);
-        return new Catalog(
-                new Counters(counters.nextId(), counters.version() + 1),
-                tombstones.without(table.id()),
-                all.values(),
-                streams);
+        return next(afterChange(), tombstones.without(table.id()), streams, List.of(), List.of(table));
     }
 
     /** Without a copy of a table, and with none of it as it was at a version of the other catalog or before. */
     public Catalog withTombstone(int table, long version) {
-        Map<Integer, Table> others = new HashMap<>(byId);
-        others.remove(table);
-        return new Catalog(
-                new Counters(counters.nextId(), counters.version() + 1),
-                tombstones.with(table, version),
-                others.values(),
-                streams);
+        return next(afterChange(), tombstones.with(table, version), streams, List.of(table), List.of());
     }
 
     /** With a table as it is, which is newer by its version. */
@@ -310,12 +336,12 @@ public final class Catalog {
     public Catalog visible() {
         Catalog known = visible;
         if (known == null) {
-            List<Table> shown = tables.stream()
-                    .filter(table -> table.isFork() || !table.isHidden())
+            List<Table> hidden = tables.stream()
+                    .filter(table -> !table.isFork() && table.isHidden())
                     .toList();
             known = tables.stream().noneMatch(Table::isHidden)
                     ? this
-                    : new Catalog(counters, tombstones, shown, streams, false);
+                    : new Catalog(counters, tombstones, streams, this, hidden, List.of(), false);
             visible = known;
         }
         return known;
@@ -324,15 +350,13 @@ public final class Catalog {
     /** With the streams and shards that its tables have now. This completes a change, and so keeps the version. */
     public Catalog withCurrentStreams() {
         TableStreams current = streams.following(this);
-        return current.equals(streams) ? this : new Catalog(counters, tombstones, tables, current);
+        return current.equals(streams) ? this : next(counters, tombstones, current, List.of(), List.of());
     }
 
     /** Without the shards that have expired at a time. */
     public Catalog withAgedStreams(long nowMillis) {
         TableStreams aged = streams.aged(nowMillis);
-        return aged.equals(streams)
-                ? this
-                : new Catalog(new Counters(counters.nextId(), counters.version() + 1), tombstones, tables, aged);
+        return aged.equals(streams) ? this : next(afterChange(), tombstones, aged, List.of(), List.of());
     }
 
     /** With a new global index of as many partitions as the table has, which must not be there yet and cannot be read yet. */
@@ -424,9 +448,6 @@ public final class Catalog {
     }
 
     private Catalog with(Counters next, List<Table> removed, List<Table> added) {
-        Map<Integer, Table> all = new HashMap<>(byId);
-        removed.forEach(table -> all.remove(table.id()));
-        added.forEach(table -> all.put(table.id(), table));
-        return new Catalog(next, tombstones, all.values(), streams);
+        return next(next, tombstones, streams, removed.stream().map(Table::id).toList(), added);
     }
 }

@@ -3,13 +3,16 @@ package io.partita.engine.partitions.catalog;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * partition by the hash. Immutable.
  */
 final class KeyspacePlaces {
-    private final int[] ids;
-    private final List<Part> parts;
+    static final KeyspacePlaces NONE = new KeyspacePlaces(ById.empty(new Part[0]), ById.empty(new PartitionPlace[0]));
+
+    private final ById<Part> parts;
+    private final ById<PartitionPlace> byPartition;
 
     /**
      * One keyspace.
@@ -36,22 +41,64 @@ final class KeyspacePlaces {
             return partitions.stream().allMatch(partition -> partition.isServedBy(first)) ? first : -1;
         }
 
+        List<PartitionPlace> ownPlaces() {
+            return space == Space.LOCAL_INDEX ? List.of() : places;
+        }
+
         boolean covers(int code) {
             return code == space.code()
                     || (space == Space.ITEMS && (code == Space.COLLECTIONS.code() || code == Space.ORIGINS.code()));
         }
     }
 
-    KeyspacePlaces(Collection<Table> tables) {
-        TreeMap<Integer, Part> byId = new TreeMap<>();
+    private KeyspacePlaces(ById<Part> parts, ById<PartitionPlace> byPartition) {
+        this.parts = parts;
+        this.byPartition = byPartition;
+    }
+
+    /** The places after a change, which leaves the keyspaces of other tables as they are. */
+    KeyspacePlaces after(Collection<Table> removed, Collection<Table> added, List<Table> all) {
+        BitSet changed = new BitSet();
+        Stream.concat(removed.stream(), added.stream()).forEach(table -> {
+            changed.set(table.id());
+            table.indexes().forEach(index -> changed.set(index.id()));
+        });
+        if (changed.isEmpty()) {
+            return this;
+        }
+        TreeMap<Integer, Part> renewed = new TreeMap<>();
         // A table shares the indexes that it has taken over with their fork, until that is dropped.
-        tables.stream()
+        all.stream()
+                .filter(table -> hasAny(table, changed))
                 .sorted(Comparator.comparing((Table table) ->
                                 !table.isFork() || table.forkState().isFolding())
                         .thenComparingLong(Table::version))
-                .forEach(table -> add(table, byId));
-        this.ids = byId.keySet().stream().mapToInt(Integer::intValue).toArray();
-        this.parts = List.copyOf(byId.values());
+                .forEach(table -> add(table, renewed));
+        renewed.keySet().removeIf(id -> !changed.get(id));
+        return replacing(changed.stream().boxed().toList(), renewed);
+    }
+
+    private static boolean hasAny(Table table, BitSet keyspaces) {
+        for (Index index : table.indexes()) {
+            if (keyspaces.get(index.id())) {
+                return true;
+            }
+        }
+        return keyspaces.get(table.id());
+    }
+
+    private KeyspacePlaces replacing(List<Integer> changed, Map<Integer, Part> renewed) {
+        List<Integer> left = changed.stream()
+                .map(parts::get)
+                .filter(Objects::nonNull)
+                .flatMap(part -> part.ownPlaces().stream())
+                .map(place -> place.partition().id())
+                .toList();
+        Map<Integer, PartitionPlace> places = new HashMap<>();
+        renewed.values()
+                .forEach(part -> part.ownPlaces()
+                        .forEach(place -> places.put(place.partition().id(), place)));
+        return new KeyspacePlaces(parts.after(changed, renewed), byPartition.after(left, places));
     }
 
     private static void add(Table table, Map<Integer, Part> byId) {
@@ -75,9 +122,14 @@ final class KeyspacePlaces {
         return List.copyOf(places);
     }
 
-    /** All that there are, those of local indexes twice. */
-    void forEach(Consumer<PartitionPlace> consumer) {
-        parts.forEach(part -> part.places().forEach(consumer));
+    /** All partitions of tables and of global indexes, by their ids. */
+    NavigableMap<Integer, PartitionPlace> byPartition() {
+        return byPartition.asMap();
+    }
+
+    @Nullable
+    PartitionPlace ofPartition(int id) {
+        return byPartition.get(id);
     }
 
     @Nullable
@@ -88,8 +140,8 @@ final class KeyspacePlaces {
 
     @Nullable
     PartitionMap partitionsOf(int keyspace) {
-        int position = Arrays.binarySearch(ids, keyspace);
-        return position < 0 ? null : parts.get(position).partitions();
+        Part part = parts.get(keyspace);
+        return part == null ? null : part.partitions();
     }
 
     boolean isKeyspaceServedBy(byte[] storageKey, int replicaSetId) {
@@ -101,11 +153,7 @@ final class KeyspacePlaces {
         if (storageKey.length < Keyspace.KEY_AT) {
             return null;
         }
-        int position = Arrays.binarySearch(ids, Keyspace.idOf(storageKey));
-        if (position < 0) {
-            return null;
-        }
-        Part part = parts.get(position);
-        return part.covers(storageKey[0]) ? part : null;
+        Part part = parts.get(Keyspace.idOf(storageKey));
+        return part != null && part.covers(storageKey[0]) ? part : null;
     }
 }

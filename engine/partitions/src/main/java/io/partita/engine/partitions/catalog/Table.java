@@ -2,6 +2,7 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.encoding.ItemGenerations;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -58,6 +60,9 @@ public final class Table {
 
     /** Computed at its first use; null before. */
     private volatile @Nullable List<Long> layouts;
+
+    /** Computed at its first use; null before, and empty if there is none. */
+    private volatile @Nullable String guardTable;
 
     Table(int id, TableDefinition definition, Revision revision, PartitionMap partitions, List<Index> indexes) {
         this.definition =
@@ -248,6 +253,16 @@ public final class Table {
             layouts = known;
         }
         return known;
+    }
+
+    /** The stored name of the guard table that it holds, or null. */
+    public @Nullable String guardTable() {
+        String known = guardTable;
+        if (known == null) {
+            known = Objects.requireNonNullElse(GuardOwners.guardsOf(definition, created), "");
+            guardTable = known;
+        }
+        return known.isEmpty() ? null : known;
     }
 
     /** Why the definition lacks the schema, or null if it does not. */

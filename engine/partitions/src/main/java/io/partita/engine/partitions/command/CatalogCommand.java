@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -9,7 +10,7 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Instant;
 
-/** A change of the catalog. */
+/** A change of the catalog. A single engine ends all drafts when it opens, so it syncs no change of a fork. */
 public sealed interface CatalogCommand extends Command {
 
     @Override
@@ -37,13 +38,28 @@ public sealed interface CatalogCommand extends Command {
         public CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement) {
             this(definition, created, partitions, placement, false);
         }
+
+        @Override
+        public boolean isRepeated() {
+            return ForkName.isFork(definition.name());
+        }
+    }
+
+    /** Changes a table that may be a fork. */
+    sealed interface OfTable extends CatalogCommand {
+        String table();
+
+        @Override
+        default boolean isRepeated() {
+            return ForkName.isFork(table());
+        }
     }
 
     /** Drops a table with its indexes and items. */
     record DropTable(String table) implements CatalogCommand {}
 
     /** Removes the items of a table and the entries of its indexes. */
-    record TruncateTable(String table) implements CatalogCommand {}
+    record TruncateTable(String table) implements OfTable {}
 
     /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
     record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {
@@ -58,13 +74,13 @@ public sealed interface CatalogCommand extends Command {
      *
      * @param version of the table as the caller read it
      */
-    record AlterTable(String table, long version, TableDefinition definition) implements CatalogCommand {}
+    record AlterTable(String table, long version, TableDefinition definition) implements OfTable {}
 
     /**
      * Makes a global index, of as many partitions as its table has, that takes in every change from here on and cannot be
      * read yet.
      */
-    record CreateIndex(String table, IndexDefinition definition, Placement placement) implements CatalogCommand {}
+    record CreateIndex(String table, IndexDefinition definition, Placement placement) implements OfTable {}
 
     /** Says that an index has been filled; nothing happens if it has been dropped since. */
     record ActivateIndex(int table, int index) implements CatalogCommand {}
@@ -76,7 +92,7 @@ public sealed interface CatalogCommand extends Command {
     record RecordFilled(int table, int index, int replicaSetId) implements CatalogCommand {}
 
     /** Drops a global index with its entries. */
-    record DropIndex(String table, String index) implements CatalogCommand {}
+    record DropIndex(String table, String index) implements OfTable {}
 
     /** Lets the items of a table expire by an attribute, or no longer. Refused if that is so already. It needs feature level 3. */
     record SwitchTimeToLive(String table, String attribute, boolean isEnabled, long nowMillis)
@@ -144,7 +160,7 @@ public sealed interface CatalogCommand extends Command {
         }
     }
 
-    /** A step of a draft, which may come twice. It needs feature level 6. A single engine ends all drafts when it opens, so it syncs no step. */
+    /** A step of a draft, which may come twice. It needs feature level 6. */
     sealed interface ForkCommand extends CatalogCommand {
         @Override
         default boolean isRepeated() {

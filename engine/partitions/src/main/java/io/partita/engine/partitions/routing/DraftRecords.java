@@ -54,7 +54,8 @@ final class DraftRecords {
     private final Tables tables;
     private final ReplicaSets sets;
     private final CatalogChanges changes;
-    private final ItemWrites writes;
+    private final WriteProposals proposals;
+    private final boolean isAlone;
 
     /**
      * What is known of a draft.
@@ -65,11 +66,12 @@ final class DraftRecords {
      */
     record State(@Nullable AttributeValue heartbeat, long commitTime, long reopened) {}
 
-    DraftRecords(Tables withHidden, ReplicaSets sets, CatalogChanges changes) {
+    DraftRecords(Tables withHidden, ReplicaSets sets, CatalogChanges changes, boolean isAlone) {
         this.tables = withHidden;
         this.sets = sets;
         this.changes = changes;
-        this.writes = new ItemWrites(withHidden, new WriteProposals(sets));
+        this.proposals = new WriteProposals(sets);
+        this.isAlone = isAlone;
     }
 
     private boolean exist() {
@@ -223,12 +225,22 @@ final class DraftRecords {
     }
 
     void forget(String draft) {
-        WriteResponse unused = writes.write(new WriteRequest.Delete(TABLE, key(draft), WriteOptions.DEFAULT));
+        write(new WriteRequest.Delete(TABLE, key(draft), WriteOptions.DEFAULT));
+    }
+
+    /** A single engine decides all drafts by their verdicts when it opens, so it syncs no other write of a record. */
+    private void write(WriteRequest request) {
+        WriteResponse unused = isAlone
+                ? proposals
+                        .writeRuns(List.of(PreparedWrite.of(tables, tables.table(TABLE), request)), true, true)
+                        .get(0)
+                        .response()
+                : new ItemWrites(tables, proposals).write(request);
     }
 
     private boolean tryWrite(WriteRequest request) {
         try {
-            WriteResponse unused = writes.write(request);
+            write(request);
             return true;
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {

@@ -41,7 +41,7 @@ final class Drafts {
         this.clock = clock;
         this.isAlone = isAlone;
         this.tables = new Tables(withHidden);
-        this.records = new DraftRecords(tables, sets, changes);
+        this.records = new DraftRecords(tables, sets, changes, isAlone);
     }
 
     static void requireLevel(CatalogSource catalog) {

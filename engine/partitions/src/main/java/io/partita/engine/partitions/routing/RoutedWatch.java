@@ -10,6 +10,7 @@ import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The watch of a router's own catalog. */
 record RoutedWatch(CatalogSource source, CatalogChanges changes) implements CatalogWatch {
@@ -52,6 +53,12 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
     @Override
     public List<TableDefinition> forks() {
         return definitions(true);
+    }
+
+    @Override
+    public @Nullable TableDefinition definitionOf(String name) {
+        Table table = source.catalog().table(name);
+        return table == null ? null : table.definition();
     }
 
     private List<TableDefinition> definitions(boolean ofForks) {

@@ -32,6 +32,9 @@ final class SystemItemRights {
     private static final Set<Action> OTHER_WRITES =
             Set.of(Action.BATCH_WRITE_ITEM, Action.PARTIQL_INSERT, Action.PARTIQL_UPDATE, Action.PARTIQL_DELETE);
 
+    private static final int LONGEST_NAME = 63;
+    private static final int KEPT_OF_TABLE = 28;
+
     private final ItemStore store;
     private final Resources resources;
     private final SequenceOwners sequences;
@@ -131,13 +134,21 @@ final class SystemItemRights {
             return Right.BY_POLICY;
         } else if (owners.stream().allMatch(table -> ofTable(table, own) == Right.GIVEN)
                 && owners.stream()
-                        .anyMatch(
-                                table -> (prefix + name).regionMatches(true, 0, table + "_", 0, table.length() + 1))) {
+                        .anyMatch(table ->
+                                table.startsWith(prefix) && bearsName(name, table.substring(prefix.length())))) {
             return Right.GIVEN;
         }
         return uses.stream().allMatch(use -> ofTable(use.table(), own) == Right.DENIED)
                 ? Right.DENIED
                 : Right.BY_POLICY;
+    }
+
+    /** A name of PostgreSQL's greatest length keeps only the beginning of a long table's. */
+    private static boolean bearsName(String sequence, String table) {
+        String stem = sequence.length() == LONGEST_NAME && table.length() > KEPT_OF_TABLE
+                ? table.substring(0, KEPT_OF_TABLE)
+                : table + "_";
+        return sequence.regionMatches(true, 0, stem, 0, stem.length());
     }
 
     private Right ofTable(String table, Permission own) {

@@ -101,6 +101,10 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
         return true;
     }
 
+    DirectDefinitions ofDefinitions() {
+        return new DirectDefinitions(this);
+    }
+
     boolean allows(DraftRequest request) {
         return passes(rights -> rights.check(request));
     }

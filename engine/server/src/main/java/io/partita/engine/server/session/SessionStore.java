@@ -8,6 +8,7 @@ import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.DraftRequest;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.LockAnswer;
@@ -25,11 +26,14 @@ import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Action;
@@ -42,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,7 +153,14 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public Page scan(ScanRequest request) {
-        return call("Scan", access -> access.allows(request), () -> store.scan(request), () -> super.scan(request));
+        // Most databases have no views or no types, and each definition asks for them.
+        boolean isAbsent = SystemTable.extendsCatalog(request.table()) && isMissing(request.table());
+        Optional<Page> page = call(
+                "Scan",
+                access -> access.allows(request),
+                () -> isAbsent ? Optional.empty() : Optional.of(store.scan(request)),
+                () -> Optional.of(super.scan(request)));
+        return page.orElseThrow(() -> missing(request.table()));
     }
 
     @Override
@@ -259,11 +271,53 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public TableDescription describeTable(String table) {
-        return call(
+        boolean isFork = ForkName.isFork(table);
+        Optional<TableDescription> found = call(
                 "DescribeTable",
-                access -> access.allowsOnFork(Action.DESCRIBE_TABLE, table),
-                () -> store.describeTable(table),
-                () -> super.describeTable(table));
+                access -> isFork
+                        ? access.allowsOnFork(Action.DESCRIBE_TABLE, table)
+                        : isSingleServer && access.ofDefinitions().allowsPlainDescription(table),
+                () -> isMissing(table) ? Optional.empty() : Optional.of(store.describeTable(table)),
+                () -> Optional.of(super.describeTable(table)));
+        return found.orElseThrow(() -> missing(table));
+    }
+
+    /** A single server knows all its tables. */
+    private boolean isMissing(String table) {
+        return isSingleServer && store.knownDefinition(table) == null;
+    }
+
+    private static StoreException missing(String table) {
+        return new StoreException(
+                ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + table + " not found");
+    }
+
+    @Override
+    public List<String> listTables() {
+        return call(
+                "ListTables",
+                access -> access.ofDefinitions().allowsListing(),
+                () -> tables.states()
+                        .listForDriver(origins.get().admission().caller().get().permission(), tables.resources()),
+                super::listTables);
+    }
+
+    @Override
+    public TableDescription createTable(TableDefinition table) {
+        return change(
+                "CreateTable",
+                access -> isSingleServer && access.ofDefinitions().allowsCreation(table),
+                () -> store.createTable(table),
+                () -> super.createTable(table));
+    }
+
+    @Override
+    public TableDescription updateTable(TableUpdate update) {
+        return change(
+                update instanceof TableUpdate.Alter ? "AlterSchema" : "UpdateTable",
+                access -> isSingleServer && access.ofDefinitions().allows(update),
+                () -> store.updateTable(update),
+                () -> super.updateTable(update));
     }
 
     @Override

@@ -164,12 +164,16 @@ final class AlterSchema implements Operation {
             throw ServiceException.validation(String.valueOf(malformed.getMessage()));
         }
         TableValidation.check(schema);
+        checkOptions(schema);
+        return schema;
+    }
+
+    static void checkOptions(TableSchema schema) {
         schema.options().forEach((name, value) -> {
             if (name.length() > MAX_OPTION_NAME || value.length() > MAX_OPTION_VALUE) {
                 throw ServiceException.validation("The name of an option has at most " + MAX_OPTION_NAME
                         + " characters, and its value at most " + MAX_OPTION_VALUE);
             }
         });
-        return schema;
     }
 }

@@ -44,7 +44,7 @@ final class ListTables implements Operation {
     }
 
     /** SHOW JOBS of release 0.5.0 fails if it is given a job that it may not read. DROP DATABASE needs all that it may drop. */
-    private boolean isHidden(String table, Permission permission) {
+    static boolean isHidden(String table, Permission permission, Resources resources) {
         WorkTable work = WorkTable.named(table);
         return permission.hidesTemporary(table)
                 || (work != null
@@ -61,7 +61,7 @@ final class ListTables implements Operation {
         List<String> rest = states.list().stream()
                 .filter(name -> name.compareTo(start) > 0)
                 .filter(name -> call.isOfDriver()
-                        ? !isHidden(name, call.permission())
+                        ? !isHidden(name, call.permission(), resources)
                         : TemporarySchema.in(name) == null && !name.equals(SystemTable.DATABASE_MARK))
                 .toList();
         int count = (int) Math.min(rest.size(), request.get(LIMIT, MAX_NAMES));

@@ -8,6 +8,8 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.server.call.Permission;
+import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import java.time.Duration;
@@ -74,7 +76,7 @@ public final class TableStates implements AutoCloseable {
     }
 
     /** Whether the state of a table is one that this server shows for a while, and not that in the store. */
-    boolean isDelayed(String table) {
+    public boolean isDelayed(String table) {
         return states.containsKey(table);
     }
 
@@ -212,6 +214,24 @@ public final class TableStates implements AutoCloseable {
 
     public Delays delays() {
         return delays;
+    }
+
+    /** The names of the tables that a driver of a user gets, in order. */
+    public List<String> listForDriver(Permission permission, Resources resources) {
+        return list().stream()
+                .filter(name -> !ListTables.isHidden(name, permission, resources))
+                .toList();
+    }
+
+    /** Whether the protocol takes the tags and options of a table. */
+    public static boolean hasValidTags(TableDefinition table) {
+        try {
+            Tags.checkCount(table.tags());
+            AlterSchema.checkOptions(table.schema());
+            return true;
+        } catch (ServiceException invalid) {
+            return false;
+        }
     }
 
     /** The names of all tables, in order. */

@@ -47,6 +47,9 @@ final class RocksDatabase implements AutoCloseable {
     private static final long BLOCK_BYTES = 8 << 10;
 
     private static final int TABLE_FORMAT = 6;
+    /** After each further one, the next read sorts all range deletions of the write buffer again. A dropped table leaves about twenty. */
+    private static final int MOST_RANGE_DELETIONS = 500;
+
     private static final int MAX_OPEN_FILES = 1000;
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long STALL_PAUSE_NANOS = 100_000;
@@ -116,6 +119,7 @@ final class RocksDatabase implements AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(caches.budget.writeBufferBytes())
                 .setMaxWriteBufferNumber(2)
+                .setMemtableMaxRangeDeletions(MOST_RANGE_DELETIONS)
                 .setLevel0SlowdownWritesTrigger(BulkPeriods.SLOWING_FILES)
                 .setLevel0StopWritesTrigger(BulkPeriods.STOPPING_FILES)
                 .setMemtableWholeKeyFiltering(true)

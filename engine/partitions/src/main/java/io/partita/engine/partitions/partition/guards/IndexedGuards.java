@@ -2,7 +2,6 @@ package io.partita.engine.partitions.partition.guards;
 
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GuardItems;
-import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.gate.LinkIndexes;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
@@ -43,15 +42,24 @@ public final class IndexedGuards {
         this.byGuardTable = byGuardTable;
     }
 
+    /** Those of a later catalog. */
+    IndexedGuards in(Catalog catalog) {
+        return of(catalog, storage, byGuardTable);
+    }
+
     static IndexedGuards of(Catalog catalog, LinkStorage storage) {
+        return of(catalog, storage, Map.of());
+    }
+
+    private static IndexedGuards of(Catalog catalog, LinkStorage storage, Map<Integer, Served> known) {
         Map<Integer, Served> all = new HashMap<>();
         Map<String, Table> owners = new HashMap<>();
         for (Table owner : catalog.tables()) {
-            String name = owner.isFork() ? null : guardsOf(owner);
+            String name = owner.isFork() ? null : owner.guardTable();
             Table guards = name == null ? null : catalog.table(name);
             if (guards != null) {
                 owners.put(name, owner);
-                serve(all, guards, owner);
+                serve(all, guards, owner, known);
             }
         }
         for (String draft : catalog.forks().drafts()) {
@@ -61,11 +69,11 @@ public final class IndexedGuards {
                     .sorted(Comparator.comparingInt(Table::id))
                     .toList();
             Map<@Nullable String, Table> ofDraft = new HashMap<>(owners);
-            forks.forEach(fork -> ofDraft.put(guardsOf(fork), fork));
+            forks.forEach(fork -> ofDraft.put(fork.guardTable(), fork));
             for (Table guards : forks) {
                 Table owner = ofDraft.get(ForkName.tableOf(guards.name()));
                 if (owner != null) {
-                    serve(all, guards, owner);
+                    serve(all, guards, owner, known);
                 }
             }
         }
@@ -73,13 +81,14 @@ public final class IndexedGuards {
         return new IndexedGuards(Map.copyOf(all), storage);
     }
 
-    private static @Nullable String guardsOf(Table owner) {
-        return GuardOwners.guardsOf(owner.definition(), owner.created());
-    }
-
     /** No index has all values of a guard table that two tables claim. */
-    private static void serve(Map<Integer, Served> all, Table guards, Table owner) {
-        if (guards.key().equals(GuardItems.KEY)) {
+    private static void serve(Map<Integer, Served> all, Table guards, Table owner, Map<Integer, Served> known) {
+        Served earlier = all.containsKey(guards.id()) ? null : known.get(guards.id());
+        if (earlier != null
+                && earlier.guards().equals(guards)
+                && earlier.owner().equals(owner)) {
+            all.put(guards.id(), earlier);
+        } else if (guards.key().equals(GuardItems.KEY)) {
             all.put(
                     guards.id(),
                     new Served(
@@ -100,7 +109,7 @@ public final class IndexedGuards {
                         .forEach(id -> indexes.putIfAbsent(id, new Serving(index, true)));
             }
         }
-        return indexes;
+        return Map.copyOf(indexes);
     }
 
     public LinkStorage storage() {
@@ -119,7 +128,7 @@ public final class IndexedGuards {
     /** The ids of those constraints. */
     public Set<AttributeValue> constraints(int guardTable) {
         Served served = byGuardTable.get(guardTable);
-        return served == null ? Set.of() : Set.copyOf(served.indexes().keySet());
+        return served == null ? Set.of() : served.indexes().keySet();
     }
 
     /** The guard tables that lack guards in a later catalog, because a constraint has outlived its index. */
@@ -129,6 +138,7 @@ public final class IndexedGuards {
             Table owner = catalog.table(served.owner().id());
             Table guards = catalog.table(id);
             if (owner != null
+                    && !served.equals(later.byGuardTable.get(id))
                     && guards != null
                     && !guards.isFork()
                     && guards.name().equals(served.guards().name())

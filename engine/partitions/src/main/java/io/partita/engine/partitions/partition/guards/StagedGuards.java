@@ -45,7 +45,7 @@ public final class StagedGuards {
      */
     public void follow(long version, Consumer<Table> drop) {
         if (isEnabled) {
-            IndexedGuards next = IndexedGuards.of(catalog.staged(), staged.storage());
+            IndexedGuards next = staged.in(catalog.staged());
             staged.incompleteIn(catalog.staged(), next).forEach(drop);
             catalog.staged().tables().stream()
                     .filter(table -> table.version() > version
