@@ -258,6 +258,31 @@ class BlocksTest {
                 () -> run("BEGIN LOOP BEGIN PERFORM n FROM lots; EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP; END"));
     }
 
+    @Test
+    void aNumericVariableKeepsTheScaleOfItsValue() throws SQLException {
+        open(POSTGRESQL);
+
+        assertThat(run("DECLARE x NUMERIC := 4.50; y DECIMAL; BEGIN y := x * 2; x := 7; RAISE NOTICE '% %', y, x; END"))
+                .containsExactly("9.00 7");
+    }
+
+    @Test
+    void aRecordCannotBeRequired() throws SQLException {
+        open(POSTGRESQL);
+
+        assertRefused("42601", () -> run("DECLARE r RECORD NOT NULL; BEGIN END"))
+                .hasMessageContaining("NOT NULL");
+    }
+
+    @Test
+    void anErrorSaysWhenEarlierWritesStay() throws SQLException {
+        open("edition=1");
+
+        assertRefused("42P07", () -> run("BEGIN DELETE FROM lots WHERE id = 1; CREATE TABLE lots (a INT); END"))
+                .hasMessageContaining("have taken effect");
+        assertThat(value("SELECT COUNT(*) FROM lots")).isEqualTo("1");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anEndlessLoopEndsAndLeavesNothing(boolean isCancelled) throws Exception {

@@ -139,7 +139,8 @@ final class StatementDispatch {
                         DropView.class,
                         (f, drop) -> f.sql.add("DROP VIEW ")
                                 .addIf(drop.ifExists(), "IF EXISTS ")
-                                .name(drop.view()));
+                                .name(drop.view())
+                                .addIf(drop.cascades(), " CASCADE"));
     }
 
     private static Dispatch<StatementDispatch, Statement> types(Dispatch<StatementDispatch, Statement> cases) {
@@ -295,7 +296,9 @@ final class StatementDispatch {
         statement(
                 first instanceof DropSequence drop
                         ? new DropSequence(drop.ifExists(), drop.sequence(), false, drop.position())
-                        : first);
+                        : first instanceof DropView drop
+                                ? new DropView(drop.ifExists(), drop.view(), false, drop.position())
+                                : first);
         several.drops().stream()
                 .skip(1)
                 .forEach(drop -> sql.add(", ")
@@ -305,7 +308,10 @@ final class StatementDispatch {
                                         : drop instanceof DropView view
                                                 ? view.view()
                                                 : ((DropSequence) drop).sequence()));
-        sql.addIf(first instanceof DropSequence drop && drop.cascades(), " CASCADE");
+        sql.addIf(
+                (first instanceof DropSequence drop && drop.cascades())
+                        || (first instanceof DropView view && view.cascades()),
+                " CASCADE");
     }
 
     private void exists(ExistsCheck exists) {

@@ -389,7 +389,7 @@ final class RandomStatements {
                 dice.chance(50)
                         ? new DropTable(
                                 dice.chance(50), dice.list(1, 2, dice::name), dice.pick(Dependents.values()), NONE)
-                        : new DropView(dice.chance(50), dice.name(), NONE);
+                        : new DropView(dice.chance(50), dice.name(), dice.chance(30), NONE);
             case 6 -> new CreateSequence(dice.chance(50), dice.name(), numbering(), NONE);
             case 7 ->
                 dice.chance(50)

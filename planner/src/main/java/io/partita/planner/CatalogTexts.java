@@ -1,6 +1,5 @@
 package io.partita.planner;
 
-import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.execute.schema.StoredTexts;
@@ -11,15 +10,14 @@ import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Binds the SQL text that a catalog keeps, when an execution asks for it. */
 public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
     @Override
-    public List<String> tablesOf(View view) {
-        return ViewDefinitionBinder.tables(view, catalog);
+    public boolean uses(View view, Plan.ChangingTable change, String column) {
+        return new FollowingViews(change, catalog, column).breaks(view);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.table.DatabaseHome;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.bind.ViewUses;
 import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
@@ -35,6 +36,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.RowIds;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -332,6 +334,11 @@ public final class QueryEngine implements AutoCloseable {
         @Override
         public List<Column> columns(View view, SqlCatalog ofConnection) {
             return ViewDefinitionBinder.columns(view, ofConnection);
+        }
+
+        @Override
+        public Set<SchemaObject> uses(View view, SqlCatalog ofConnection) {
+            return ViewUses.of(view, ofConnection);
         }
     }
 

@@ -54,6 +54,9 @@ final class BlockBuilder {
                     "cursors, aliases, %TYPE and %ROWTYPE are not supported; name a type or RECORD, and read rows with FOR name IN query");
         }
         boolean isRecord = type.group(2).equalsIgnoreCase("RECORD");
+        if (isRecord && type.group(3) != null) {
+            throw source.failure(variable.variableType().start, "a record has no row at first; leave out NOT NULL");
+        }
         return new BlockStep.Variable(
                 names.declare(variable.start, isRecord, type.group(1) != null),
                 isRecord ? Optional.empty() : Optional.of(type.group(2)),

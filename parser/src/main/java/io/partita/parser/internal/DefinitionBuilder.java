@@ -247,7 +247,7 @@ final class DefinitionBuilder {
                                 .filter(table -> context.ON() != null)
                                 .map(this::name),
                         position)
-                : new DropView(ifExists, name, position);
+                : new DropView(ifExists, name, dependents(context.dependents()) == Dependents.CASCADE, position);
     }
 
     static Dependents dependents(PartitaParser.@Nullable DependentsContext context) {

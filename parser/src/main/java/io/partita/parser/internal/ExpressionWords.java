@@ -29,7 +29,8 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
             "JSONB");
 
     /** Text is compared by its bytes anyway. */
-    private static final Set<String> BYTE_ORDERS = Set.of("\"C\"", "\"POSIX\"", "\"DEFAULT\"", "DEFAULT", "UCS_BASIC");
+    private static final Set<String> BYTE_ORDERS =
+            Set.of("\"C\"", "\"POSIX\"", "\"DEFAULT\"", "DEFAULT", "UCS_BASIC", "\"UCS_BASIC\"");
 
     /** @param isDefinition whether COLLATE is a clause of a column or an index here */
     void resolve(int at, boolean isDefinition) {

@@ -25,7 +25,7 @@ record ImpliedClauses(TokenList tokens) {
                 BEFORE_TABLE.contains(before) || tokens.type(at - 2) == PartitaLexer.TRUNCATE ? 1 : 0;
             case PartitaLexer.NO -> before == PartitaLexer.RPAREN ? words(at, "NO", "INHERIT") : 0;
             case PartitaLexer.WITHOUT -> before == PartitaLexer.RPAREN ? words(at, "WITHOUT", "OIDS") : 0;
-            case PartitaLexer.COLLATE -> words(at, "COLLATE", "\"C\"");
+            case PartitaLexer.COLLATE -> Math.max(words(at, "COLLATE", "\"C\""), words(at, "COLLATE", "\"ucs_basic\""));
             case PartitaLexer.DAY -> before == PartitaLexer.INTERVAL ? words(at, "DAY", "TO", "SECOND") : 0;
             case PartitaLexer.IDENTIFIER ->
                 tokens.type(0) == PartitaLexer.TRUNCATE ? words(at, "CONTINUE", "IDENTITY") : 0;

@@ -58,10 +58,13 @@ public final class StatementReader {
         if (foreign != null) {
             return foreign;
         }
+        SelectInto into = isSql ? SelectInto.find(source, tokens) : null;
         if (isSql) {
-            tokens = NestedWords.resolve(tokens);
+            tokens = NestedWords.resolve(into == null ? tokens : into.query());
         }
         new TokenScan(source, tokens, maximumDepth).run();
-        return new Builders(source, tokens, spelling, onPath).statements().text(Grammar.parse(source, tokens));
+        Statement statement =
+                new Builders(source, tokens, spelling, onPath).statements().text(Grammar.parse(source, tokens));
+        return into == null ? statement : into.around(statement, spelling == Spelling.FOLDED);
     }
 }

@@ -395,6 +395,22 @@ public sealed interface Statement extends Node {
             constraints = List.copyOf(constraints);
             collations = List.copyOf(collations);
         }
+
+        public ColumnDeclaration withoutConstraints() {
+            return new ColumnDeclaration(
+                    name,
+                    type,
+                    key,
+                    notNull,
+                    defaultValue,
+                    identity,
+                    generated,
+                    List.of(),
+                    comment,
+                    stampsUpdates,
+                    collations,
+                    position);
+        }
     }
 
     /** How a sequence fills a column. The SERIAL types are BY DEFAULT. */
@@ -623,7 +639,7 @@ public sealed interface Statement extends Node {
         }
     }
 
-    record DropView(boolean ifExists, Identifier view, Position position) implements Statement {}
+    record DropView(boolean ifExists, Identifier view, boolean cascades, Position position) implements Statement {}
 
     record CreateSequence(boolean ifNotExists, Identifier sequence, Numbering numbering, Position position)
             implements Statement {}

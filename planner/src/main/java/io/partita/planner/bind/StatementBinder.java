@@ -150,11 +150,15 @@ public final class StatementBinder {
                             .map(Statement.DropIndex.class::cast)
                             .toList());
         }
+        if (several.drops().get(0) instanceof Statement.DropView) {
+            return new ViewDefinitionBinder(binding)
+                    .drop(several.drops().stream()
+                            .map(Statement.DropView.class::cast)
+                            .toList());
+        }
         List<Plan.Defining> plans = new ArrayList<>();
         for (Statement drop : several.drops()) {
-            if (drop instanceof Statement.DropView view && !view.ifExists()) {
-                binding.catalog().named(view.view());
-            } else if (drop instanceof Statement.DropSequence sequence
+            if (drop instanceof Statement.DropSequence sequence
                     && !sequence.ifExists()
                     && binding.catalog().sequences().find(sequence.sequence().text()) == null) {
                 throw new QueryException(
@@ -176,7 +180,7 @@ public final class StatementBinder {
         } else if (statement instanceof Statement.RenameView rename) {
             return new ViewDefinitionBinder(binding).rename(rename);
         } else if (statement instanceof Statement.DropView drop) {
-            return new ViewDefinitionBinder(binding).drop(drop);
+            return new ViewDefinitionBinder(binding).drop(List.of(drop));
         } else if (statement instanceof Statement.Describe describe
                 && binding.catalog().named(describe.table()) instanceof View view) {
             return new Plan.Describing(ViewDefinitionBinder.columns(view, binding.catalog()));

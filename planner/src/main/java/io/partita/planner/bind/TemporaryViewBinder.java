@@ -4,7 +4,10 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.RelationLookup;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -52,7 +55,25 @@ record TemporaryViewBinder(Binding binding) {
                             + "\" is a temporary view, and another name is none; drop them in separate statements",
                     drops.get(0).position());
         }
-        return names.isEmpty() ? null : new Plan.ChangingTemporaryViews(names, List.of());
+        return names.isEmpty()
+                ? null
+                : new Plan.ChangingTemporaryViews(
+                        ((Statement.DropView) drops.get(0)).cascades() ? withReaders(names) : names, List.of());
+    }
+
+    private List<String> withReaders(List<String> names) {
+        SqlCatalog catalog = binding.catalog();
+        List<View> temporary = catalog.views().values().stream()
+                .filter(view -> RelationLookup.isTemporary(view, catalog))
+                .toList();
+        return Stream.concat(
+                        names.stream(),
+                        names.stream()
+                                .flatMap(name ->
+                                        catalog.dependencies().readers(SchemaObject.view(name), temporary).stream())
+                                .map(View::name))
+                .distinct()
+                .toList();
     }
 
     private Optional<View> find(Identifier name) {

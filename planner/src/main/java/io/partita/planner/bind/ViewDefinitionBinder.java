@@ -15,6 +15,8 @@ import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.context.Stages;
 import io.partita.planner.bind.definition.DefinedNames;
+import io.partita.planner.bind.definition.DependentDrops;
+import io.partita.planner.bind.definition.Namespace;
 import io.partita.planner.bind.query.ViewQueryBinder;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
@@ -23,7 +25,9 @@ import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -31,12 +35,16 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The statements that make, drop and describe views. */
 public final class ViewDefinitionBinder {
@@ -85,16 +93,26 @@ public final class ViewDefinitionBinder {
         Position query = create.query().position();
 
         String text = View.text(source.substring(query.offset(), query.offset() + query.length()), dialect);
-        if (text.length() > MAX_TEXT) {
-            throw invalid(
-                    "the query of a view has at most " + MAX_TEXT + " characters, and this one has " + text.length()
-                            + "; make several views of it that read each other",
-                    query);
-        }
+        requireShort(text, query);
         OpenViews views = OpenViews.none().with(stored);
         BoundView bound =
                 bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views);
         checkNames(create, bound);
+        if (existing == null && !create.isTemporary()) {
+            new Namespace(binding, stored).requireFree(name);
+        }
+        if (readsSqlTables(views.tables())) {
+            KeptColumns kept = new KeptColumns(binding, bound.columns());
+            if (existing instanceof View replaced && create.orReplace()) {
+                kept.requireThoseOf(replaced, name.position());
+            }
+            if (edition >= Meaning.EDITION_OF_SQL_TABLES
+                    && (dialect.has(Meaning.DECLARED_NAMES)
+                            || views.tables().stream().noneMatch(this::isOpen))) {
+                text = kept.listedIn(text, create, stored);
+            }
+            requireShort(text, query);
+        }
         if (create.checksWrites() && !(bound instanceof BoundView.OfItems)) {
             throw BindingRefusals.unsupported(
                     "WITH CHECK OPTION needs a view that can be written: one table, without groups or subqueries",
@@ -127,6 +145,21 @@ public final class ViewDefinitionBinder {
         List<SqlTable> tables =
                 view.tables().stream().map(binding.catalog()::table).toList();
         return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
+    }
+
+    /** The star of such a table also stands for the attributes that it does not declare. */
+    private boolean isOpen(String table) {
+        return TableTraits.OPEN.equals(
+                binding.catalog().table(table).definition().tags().get(TableTraits.COLUMNS_TAG));
+    }
+
+    private static void requireShort(String text, Position query) {
+        if (text.length() > MAX_TEXT) {
+            throw invalid(
+                    "the query of a view has at most " + MAX_TEXT + " characters, and this one has " + text.length()
+                            + "; make several views of it that read each other",
+                    query);
+        }
     }
 
     private BoundView bound(CreateView create, String source, SessionOptions options, OpenViews views) {
@@ -194,14 +227,13 @@ public final class ViewDefinitionBinder {
         }
         // A view that has lost a column must not read another column of that name.
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, position, List.of());
-        for (View other : views.values()) {
-            if (!other.name().equals(view.name()) && reads(other, view, binding.catalog())) {
-                throw new QueryException(
-                        QueryErrorCode.DEPENDENT_OBJECTS,
-                        "the view \"" + other.name() + "\" reads \"" + view.name()
-                                + "\"; drop it first, and create it again with the new name",
-                        position);
-            }
+        List<View> readers = binding.catalog().dependencies().readers(SchemaObject.view(view.name()), views.values());
+        if (!readers.isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.DEPENDENT_OBJECTS,
+                    "the view \"" + readers.get(0).name() + "\" reads \"" + view.name()
+                            + "\"; drop it first, and create it again with the new name",
+                    position);
         }
         CreateView copy = new CreateView(
                 false,
@@ -215,20 +247,26 @@ public final class ViewDefinitionBinder {
         return new Plan.RenamingView(view, create(copy, view.query(), view.dialect(), view.edition()));
     }
 
-    /** A view reads another if binding it within the other makes a cycle. */
-    public static boolean reads(View reader, View read, SqlCatalog catalog) {
-        Binding outer = outsideStatements(catalog);
-        try {
-            new ViewBinder(outer.within(read, List.of()), ViewQueryBinder::bind).bind(reader, Position.NONE, List.of());
-            return false;
-        } catch (QueryException refused) {
-            CallLimit.current().check();
-            return refused.code() == QueryErrorCode.INVALID_DEFINITION;
+    /** The plan of DROP VIEW. All names are looked up before the first view is dropped. */
+    Plan drop(List<DropView> drops) {
+        List<View> views =
+                drops.stream().flatMap(drop -> Stream.ofNullable(target(drop))).toList();
+        DependentDrops dependents = new DependentDrops(
+                binding, drops.get(0).cascades(), drops.get(0).position());
+        List<Plan.Defining> plans = new ArrayList<>();
+        for (View view : views) {
+            plans.addAll(dependents.ofViews(SchemaObject.view(view.name()), views, readsSqlTables(view.tables())));
         }
+        if (drops.size() == 1 && plans.isEmpty()) {
+            return new Plan.DroppingView(
+                    views.isEmpty() ? drops.get(0).view().text() : views.get(0).name(),
+                    drops.get(0).ifExists());
+        }
+        views.forEach(view -> plans.add(new Plan.DroppingView(view.name(), true)));
+        return plans.isEmpty() ? new Plan.Unchanged() : new Plan.InOrder(plans);
     }
 
-    /** The plan of DROP VIEW. */
-    Plan drop(DropView drop) {
+    private @Nullable View target(DropView drop) {
         Identifier name = drop.view();
         Named named = names().target(name, drop.ifExists());
         if (named instanceof SqlTable) {
@@ -240,11 +278,20 @@ public final class ViewDefinitionBinder {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name.text() + "\"", name.position());
         }
-        return new Plan.DroppingView(named == null ? name.text() : named.name(), drop.ifExists());
+        return (View) named;
+    }
+
+    /** Whether the rules of edition 3 hold for a view of these tables. */
+    boolean readsSqlTables(Collection<String> tables) {
+        SqlCatalog catalog = binding.catalog();
+        return binding.has(Meaning.KEPT_DEPENDENCIES)
+                && tables.stream()
+                        .allMatch(table ->
+                                !catalog.hasTable(table) || catalog.table(table).isSqlTable());
     }
 
     private DefinedNames names() {
-        return new DefinedNames(binding.catalog(), binding.warnings()::add);
+        return DefinedNames.of(binding);
     }
 
     /** The statement that creates a view with its present meaning, in a session of any edition. */
@@ -253,18 +300,6 @@ public final class ViewDefinitionBinder {
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
         boolean needsMark = view.edition() == 1 && binding.views().ofEdition().containsKey(view.name());
         return (needsMark ? view.rewritten(View.markOf(1) + view.query(), view.tables(), null) : view).statement();
-    }
-
-    /** The tables that a view reads now, through views that were replaced too; of a broken view, those that it read. */
-    public static List<String> tables(View view, SqlCatalog catalog) {
-        Binding binding = outsideStatements(catalog);
-        try {
-            new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
-            return List.copyOf(binding.views().tables());
-        } catch (QueryException unreadable) {
-            CallLimit.current().check();
-            return view.tables();
-        }
     }
 
     /**
@@ -313,7 +348,7 @@ public final class ViewDefinitionBinder {
                 .orElseGet(() -> Column.ofView(column));
     }
 
-    private static Binding outsideStatements(SqlCatalog catalog) {
+    static Binding outsideStatements(SqlCatalog catalog) {
         return new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
     }
 }

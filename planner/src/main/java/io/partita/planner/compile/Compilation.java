@@ -52,7 +52,9 @@ final class Compilation {
      */
     Compilation(String given, SqlCatalog shared, SessionOptions options) {
         Qualifiers qualifiers = qualifiers(given, shared.databases().current(), options);
-        this.text = qualifiers.text();
+        this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
+                ? LongNames.cut(qualifiers.text(), shared.with(options))
+                : qualifiers.text();
         this.options = options;
         Statement written = parse(text, options.dialect());
         this.catalog = shared.with(options).qualified(TemporaryOption.marking(written, qualifiers));

@@ -1,15 +1,14 @@
 package io.partita.planner.dump;
 
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.dependency.TableSequences;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,23 +58,16 @@ public record DumpedPart(Map<String, String> tables, Set<String> present) {
         if (isWhole()) {
             return catalog.sequences().all();
         }
-        List<String> mentions = chosen.stream()
+        Set<String> mentions = chosen.stream()
                 .flatMap(table -> Stream.concat(
-                        table.rules().sequences().stream(),
-                        table.definition().columns().stream()
-                                .flatMap(column -> Stream.ofNullable(column.byDefault()))
-                                .map(byDefault -> byDefault instanceof ColumnDefault.Identity identity
-                                        ? identity.sequence()
-                                        : byDefault.clause())))
-                .toList();
+                        new TableSequences(table).owned().stream(),
+                        table.columns().stream()
+                                .flatMap(column -> TableSequences.drawnBy(column.byDefault()).stream())))
+                .collect(Collectors.toSet());
         return mentions.isEmpty()
                 ? List.of()
                 : catalog.sequences().all().stream()
-                        .filter(sequence -> !present.contains(sequence.name())
-                                && mentions.stream()
-                                        .anyMatch(Pattern.compile(
-                                                        "(?i)(?<!\\w)" + Pattern.quote(sequence.name()) + "(?!\\w)")
-                                                .asPredicate()))
+                        .filter(sequence -> !present.contains(sequence.name()) && mentions.contains(sequence.name()))
                         .toList();
     }
 }

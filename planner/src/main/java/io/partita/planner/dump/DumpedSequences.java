@@ -7,10 +7,12 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dependency.TableSequences;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -41,29 +43,37 @@ final class DumpedSequences {
     }
 
     private static String usualName(SqlTable table) {
-        return (table.name() + "_" + IdentityColumn.of(table.definition()).name() + "_seq").toLowerCase(Locale.ROOT);
+        return madeName(table).toLowerCase(Locale.ROOT);
+    }
+
+    private static String madeName(SqlTable table) {
+        return table.name() + "_" + IdentityColumn.of(table.definition()).name() + "_seq";
+    }
+
+    private static String spelt(Sequence sequence) {
+        return RuleText.ofUnfoldedName(Objects.requireNonNullElse(sequence.spelling(), sequence.name()));
     }
 
     List<String> creation() {
         return all.values().stream()
                 .filter(sequence -> !ofIdentities.containsKey(sequence.name()))
-                .map(sequence -> "CREATE SEQUENCE " + RuleText.ofName(sequence.name()) + options(sequence))
+                .map(sequence -> "CREATE SEQUENCE " + spelt(sequence) + options(sequence))
                 .toList();
     }
 
     /** What follows AS IDENTITY in the definition of a table. */
     String identityOptions(SqlTable table) {
         return identity(table)
-                .map(sequence -> (sequence.name().equals(usualName(table))
+                .map(sequence -> (sequence.name().equals(usualName(table)) && sequence.isSpelt(madeName(table))
                                 ? ""
-                                : "SEQUENCE NAME " + RuleText.ofName(sequence.name()))
+                                : "SEQUENCE NAME " + spelt(sequence))
                         + options(sequence))
                 .filter(options -> !options.isEmpty())
                 .map(options -> " (" + options.strip() + ")")
                 .orElse("");
     }
 
-    /** The statements that need the table. A table owns a sequence as a whole, so any of its columns will do. */
+    /** The statements that need the table. If the table of a sequence records no column for it, any will do. */
     List<String> after(SqlTable table) {
         Stream<String> numbering = identity(table).stream()
                 .filter(sequence -> isAutoIncrement(table) && !options(sequence).isEmpty())
@@ -72,7 +82,9 @@ final class DumpedSequences {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .filter(name -> all.containsKey(name) && !ofIdentities.containsKey(name))
                 .map(name -> RuleText.ofName(name) + " OWNED BY " + RuleText.ofName(table.name()) + "."
-                        + RuleText.ofName(table.columns().get(0).name()));
+                        + RuleText.ofName(new TableSequences(table)
+                                .ownerOf(name)
+                                .orElse(table.columns().get(0).name())));
         return Stream.concat(numbering, owned).map("ALTER SEQUENCE "::concat).toList();
     }
 

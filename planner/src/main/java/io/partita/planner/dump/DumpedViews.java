@@ -4,12 +4,12 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -50,14 +50,10 @@ final class DumpedViews {
             statements.add(DatabaseDump.comment(view.statement()));
             return;
         }
-        // The look at the text spares most pairs of views a binding.
-        String query = view.query().toLowerCase(Locale.ROOT).replace("\"", "");
-        for (View other : views) {
-            if (query.contains(other.name().toLowerCase(Locale.ROOT).replace("\"", ""))
-                    && ViewDefinitionBinder.reads(view, other, catalog)) {
-                add(other);
-            }
-        }
+        Set<SchemaObject> used = catalog.dependencies().usesOf(view);
+        views.stream()
+                .filter(other -> used.contains(SchemaObject.view(other.name())))
+                .forEach(this::add);
         statements.add(statement);
     }
 }

@@ -32,6 +32,7 @@ import io.partita.planner.execute.query.read.StepRows;
 import io.partita.planner.execute.schema.BackupExecutor;
 import io.partita.planner.execute.schema.DatabaseExecutor;
 import io.partita.planner.execute.schema.DefinitionExecutor;
+import io.partita.planner.execute.schema.DefinitionLocks;
 import io.partita.planner.execute.schema.DefinitionRehearsal;
 import io.partita.planner.execute.schema.ShortNames;
 import io.partita.planner.execute.schema.StoredTexts;
@@ -203,13 +204,14 @@ public final class PlanExecutor {
             ReadContext context =
                     context(execution.isInDraft() ? transactions.store() : store, arguments, execution, true);
             List<QueriedItems> copied = new ArrayList<>();
-            new DefinitionExecutor(catalog, clock, context, transactions::newLocks, definitions, filling -> {
+            DefinitionExecutor executor =
+                    new DefinitionExecutor(catalog, clock, context, transactions::newLocks, definitions, filling -> {
                         QueriedItems items = new QueriedItems(
                                 allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
                         copied.add(items);
                         return items;
-                    })
-                    .execute(defining);
+                    });
+            new DefinitionLocks(transactions, catalog, context).around(defining, () -> executor.execute(defining));
             advise(defining, execution);
             return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
                     ? new Outcome.Done()

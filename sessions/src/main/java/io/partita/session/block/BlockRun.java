@@ -25,7 +25,7 @@ public final class BlockRun {
     private final Raising raising;
     private final Variables builtIn = new Variables(null);
     private @Nullable BlockFailure handled;
-    private boolean hasDefined;
+    private boolean hasChanged;
 
     /** Gives the variables of a loop their next values, and returns false after the last round. */
     private interface NextRound {
@@ -61,7 +61,7 @@ public final class BlockRun {
             return block(block, builtIn);
         } catch (BlockFailure | RuntimeException thrown) {
             BlockFailure failure = thrown instanceof RuntimeException own ? target.explain(own) : (BlockFailure) thrown;
-            String rest = hasDefined && !target.undoesDefinitions()
+            String rest = hasChanged && !isAtomic(List.of(block))
                     ? " (the earlier statements of the block have taken effect)"
                     : "";
             throw failure.reworded(place(statements.line()) + failure.getMessage() + rest);
@@ -70,7 +70,11 @@ public final class BlockRun {
 
     private @Nullable BlockStep undoably(List<BlockStep> steps, BlockTarget.Work<@Nullable BlockStep> work)
             throws BlockFailure {
-        return target.undoesDefinitions() || !UndoNeeds.hasDefinition(steps) ? target.atomically(work) : work.run();
+        return isAtomic(steps) ? target.atomically(work) : work.run();
+    }
+
+    private boolean isAtomic(List<BlockStep> steps) {
+        return target.undoesDefinitions() || !UndoNeeds.hasDefinition(steps);
     }
 
     private @Nullable BlockStep block(Block block, Variables outer) throws BlockFailure {
@@ -249,7 +253,7 @@ public final class BlockRun {
     private void sql(BlockStep.Sql sql, Variables variables) throws BlockFailure {
         boolean hasTargets = !sql.targets().isEmpty();
         Answer answer = statements.execute(sql, variables, hasTargets ? 2 : Long.MAX_VALUE, null);
-        hasDefined |= UndoNeeds.defines(sql);
+        hasChanged |= answer.isWrite() || answer.columns().isEmpty();
         boolean isComputed = sql.source() == BlockStep.Source.COMPUTED;
         if (hasTargets) {
             if (answer.count() > 1 && (sql.isStrict() || (answer.isWrite() && !isComputed))) {

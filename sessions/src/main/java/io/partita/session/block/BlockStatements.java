@@ -21,6 +21,11 @@ final class BlockStatements {
     private static final Pattern PLACE = Pattern.compile("line (\\d+), column \\d+: ");
     private static final Pattern BOUNDED_TEXT = Pattern.compile("(?is)(VAR)?CHAR.*");
 
+    /** A variable of these types keeps the scale of its value. */
+    private static final Pattern ANY_SCALE = Pattern.compile("(?i)NUMERIC|DECIMAL");
+
+    private static final int DIGITS = 38;
+
     private final BlockTarget target;
     private final Execution execution;
     private final VariableParameters parameters;
@@ -66,7 +71,11 @@ final class BlockStatements {
     }
 
     /** Converts a value as an assignment does, which cuts no text. */
-    BlockValue convert(BlockValue given, String type) throws BlockFailure {
+    BlockValue convert(BlockValue given, String declared) throws BlockFailure {
+        int scale = given.column().form().scale();
+        String type = scale > 0 && ANY_SCALE.matcher(declared).matches()
+                ? "NUMERIC(" + DIGITS + ", " + scale + ")"
+                : declared;
         if (type.equalsIgnoreCase(given.type())) {
             return given;
         }

@@ -63,6 +63,24 @@ class StoredEditionTest {
     }
 
     @Test
+    void aScriptRunsItsBlocks() throws Exception {
+        Path script = Files.writeString(folder.resolve("blocks.sql"), """
+                CREATE TABLE t (id INT PRIMARY KEY);
+                DO $$
+                BEGIN
+                    FOR i IN 1..3 LOOP
+                        INSERT INTO t VALUES (i);
+                    END LOOP;
+                END
+                $$;
+                DO $body$ BEGIN CREATE TABLE t (a INT); EXCEPTION WHEN duplicate_table THEN DELETE FROM t WHERE id = 1; END $body$;
+                """);
+        succeed("sql", file("data"), "-Pedition=3", "-f", script);
+
+        assertThat(answer(file("data"), "SELECT SUM(id) FROM t")).isEqualTo("5");
+    }
+
+    @Test
     void anImportCreatesADirectoryInItsEdition() throws Exception {
         succeed(
                 "import",

@@ -218,10 +218,19 @@ public record Binding(
         return in(options.withEdition(edition));
     }
 
+    /** The same for a part of the text whose names another catalog resolves. */
+    public Binding on(SqlCatalog other) {
+        return in(other, options);
+    }
+
     private Binding in(SessionOptions others) {
+        return in(catalog, others);
+    }
+
+    private Binding in(SqlCatalog otherCatalog, SessionOptions others) {
         return new Binding(
                 text,
-                catalog,
+                otherCatalog,
                 others,
                 parameters,
                 literals,

@@ -24,9 +24,11 @@ import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.catalog.UserTypes;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
@@ -74,7 +76,7 @@ final class ColumnAlterations {
         Slot slot = new Slot(binder.bind(column), former == null ? null : former.origin);
         draft.columns.add(slot);
         column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
-        ResolvedType type = ResolvedType.of(column.type(), draft.binding);
+        ResolvedType type = resolved(column.type());
         slot.userType = type.user();
         if (slot.filled == null && slot.definition.byDefault() instanceof ColumnDefault.Value ofDomain) {
             slot.filled = DefaultBinder.bind(ofDomain, draft.binding.catalog(), draft.binding.options());
@@ -83,6 +85,22 @@ final class ColumnAlterations {
         takeClauses(slot, column);
         draft.notes.type(slot, type.builtIn());
         return slot;
+    }
+
+    private ResolvedType resolved(TypeName written) {
+        ResolvedType type = ResolvedType.of(written, draft.binding);
+        Identifier name = written.element().orElse(written).identifier();
+        if (type.user() != null
+                && draft.names().areExact()
+                && !type.user().name().equals(UserTypes.stored(name))) {
+            throw Refusal.invalid(
+                            "there is no type " + UserTypes.stored(name)
+                                    + WrittenNames.hint(
+                                            name, List.of(type.user().name())),
+                            written.position())
+                    .inHandlers(HandlerState.UNKNOWN_TYPE);
+        }
+        return type;
     }
 
     void checkFree(Identifier name) {
@@ -177,10 +195,6 @@ final class ColumnAlterations {
             throw Refusal.invalid(
                     "column " + slot.name() + " is in a key of the table or of one of its indexes",
                     drop.column().position());
-        } else if (draft.isSqlTable() && draft.columns.size() == 1) {
-            throw Refusal.invalid(
-                    "a table needs a column; DROP TABLE drops this one",
-                    drop.column().position());
         }
         if (!keepsValues) {
             checkUnused(slot, drop.column());
@@ -190,6 +204,7 @@ final class ColumnAlterations {
             generated.reading(slot).forEach(reader -> drop(reader, drop.position()));
             constraints.dropThoseOf(slot.name(), drop.cascades(), drop.position());
             indexes.dropThoseOf(slot.name());
+            noteLoss(slot, drop.cascades());
             if (!draft.isSqlTable()) {
                 draft.binding
                         .warnings()
@@ -200,10 +215,20 @@ final class ColumnAlterations {
             }
         }
         dropIdentity(slot);
+        new ColumnSequences(draft).orphan(slot, drop.cascades());
         draft.stamped.remove(slot.name());
         draft.columns.remove(slot);
         if (keepsValues) {
             dropped.put(slot.name(), slot);
+        }
+    }
+
+    /** Notes a column that is dropped or gets another type, for the views that use it. */
+    private void noteLoss(Slot slot, boolean cascades) {
+        if (slot.origin != null && cascades && draft.isSqlTable()) {
+            draft.cascading.add(slot.origin);
+        } else if (slot.origin != null && draft.keepsDependencies()) {
+            draft.restricted.add(slot.origin);
         }
     }
 
@@ -216,7 +241,7 @@ final class ColumnAlterations {
     private void checkUnused(Slot slot, Identifier name) {
         SqlCatalog catalog = draft.binding.catalog();
         if (slot.origin != null
-                && DefinedNames.ifPermitted(
+                && Dependencies.ifPermitted(
                                 () -> catalog.timeToLive(draft.before.name()).attribute())
                         .anyMatch(slot.origin::equals)) {
             throw Refusal.invalid(
@@ -227,7 +252,7 @@ final class ColumnAlterations {
     void rename(Identifier column, Identifier name) {
         Slot slot = draft.existing(column);
         String former = slot.name();
-        if (former.equals(name.text())) {
+        if (former.equals(name.text()) && !draft.names().areExact()) {
             return;
         } else if (!former.equalsIgnoreCase(name.text())
                 || draft.slot(name.text()).isPresent()) {
@@ -251,7 +276,7 @@ final class ColumnAlterations {
     void changeType(Identifier column, TypeName type, Optional<Expression> using) {
         Slot slot = draft.existing(column);
         ColumnDefinition old = slot.definition;
-        ResolvedType resolved = ResolvedType.of(type, draft.binding);
+        ResolvedType resolved = resolved(type);
         ColumnDefinition changed = binder.retyped(
                 resolved.user() instanceof Domain domain && domain.isRequired()
                         ? old.withNullability(Nullability.NOT_NULL)
@@ -265,6 +290,9 @@ final class ColumnAlterations {
         boolean losesZone = draft.binding.has(Meaning.POSTGRESQL_TIMES)
                 && TypeNames.ofColumn(old, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(changed.typeName()) != SqlType.TIMESTAMPTZ;
+        if (draft.binding.has(Meaning.EXACT_NAMES) || using.isPresent() || !ColumnBinder.widens(old, changed)) {
+            noteLoss(slot, false);
+        }
         if (using.isEmpty()
                 && ColumnBinder.widens(old, changed)
                 && !getsZone
@@ -334,7 +362,7 @@ final class ColumnAlterations {
     void redeclare(Alteration.RedeclareColumn change) {
         ColumnDeclaration column = change.declaration();
         Slot slot = draft.existing(change.column());
-        if (!column.name().equals(change.column())) {
+        if (!column.name().equals(change.column()) && !column.name().text().equals(slot.name())) {
             rename(change.column(), column.name());
         }
         Identifier name = new Identifier(slot.name(), true, column.name().position());
@@ -360,9 +388,7 @@ final class ColumnAlterations {
         Slot slot = draft.existing(column);
         if (slot.definition.byDefault() instanceof ColumnDefault.Identity identity) {
             // The sequence of a SERIAL column stays, and a new default may name it.
-            draft.sequences.add(identity.sequence());
-            draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
-            draft.options.remove(TableTraits.SERIAL_TAG);
+            new ColumnSequences(draft).release(slot, identity);
         }
         slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
                 .orElseGet(() -> slot.definition.withDefault(null));
@@ -427,7 +453,10 @@ final class ColumnAlterations {
         } else if (identity().isPresent()) {
             throw Refusal.invalid("a table has at most one identity column", identity.position());
         }
-        String name = identity.numbering().name().map(Identifier::text).orElse(draft.name + "_" + slot.name() + "_seq");
+        String name = identity.numbering()
+                .name()
+                .map(Identifier::text)
+                .orElseGet(() -> draft.madeNames().ofSequence(slot.name()));
         draft.newSequence = SequenceBinder.sequence(name, identity.numbering());
         slot.becomesRequired |= slot.origin != null && !slot.isRequired() && !draft.key.contains(slot.name());
         slot.definition = slot.definition
@@ -443,14 +472,14 @@ final class ColumnAlterations {
         String stem = identity.numbering()
                 .name()
                 .map(Identifier::text)
-                .orElse(draft.name + "_" + slot.name() + "_seq")
-                .toLowerCase(Locale.ROOT);
+                .orElseGet(() -> draft.madeNames().ofSequence(slot.name()));
         String name = stem;
         for (int number = 1; draft.binding.catalog().sequences().find(name) != null; number++) {
             name = stem + number;
         }
         draft.preceding.add(new Plan.CreatingSequence(SequenceBinder.sequence(name, identity.numbering()), true));
-        draft.sequences.add(name);
+        name = name.toLowerCase(Locale.ROOT);
+        new ColumnSequences(draft).own(name, slot);
         Position position = identity.position();
         Expression next = Expression.FunctionCall.of(
                 new Identifier("NEXTVAL", false, position),
@@ -467,7 +496,7 @@ final class ColumnAlterations {
             draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
             draft.options.remove(TableTraits.SERIAL_TAG);
             if (draft.newSequence == null) {
-                draft.following.add(new Plan.DroppingSequence(storedIdentity().sequence(), true, true));
+                draft.orphans.put(storedIdentity().sequence(), draft.cascading.contains(slot.origin));
             }
             draft.newSequence = null;
         }

@@ -11,7 +11,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PendingChange.Follower;
@@ -56,13 +55,13 @@ final class ConstraintAlterations {
     /** The name that a constraint or a unique index has, or null. */
     @Nullable
     String find(Identifier name) {
-        return NameMatch.of(
+        return draft.names()
+                .find(
                         name,
                         Stream.concat(
                                         draft.constraints.stream().map(TableConstraint::name),
                                         hasDeclaredKey() ? Stream.of(draft.keyName()) : Stream.empty())
-                                .toList())
-                .found();
+                                .toList());
     }
 
     /** Whether a name is the one that metadata gives a declared or implied key without a name. */
@@ -107,10 +106,12 @@ final class ConstraintAlterations {
                                     : HandlerState.DUPLICATE_OBJECT);
         });
         if (rule instanceof ConstraintClause.Unique unique) {
-            List<String> columns = names(unique.columns());
+            List<String> columns = names(unique.columns(), draft.isSqlTable() && draft.keepsRules());
             add(
                     new TableConstraint.Unique(
-                            name(clause, columns, "key"),
+                            clause.name()
+                                    .map(Identifier::text)
+                                    .orElseGet(() -> draft.madeNames().ofKey(columns, "key")),
                             clause.isEnforced(),
                             0,
                             columns.stream().map(RuleText::ofName).toList(),
@@ -134,11 +135,19 @@ final class ConstraintAlterations {
     }
 
     private String name(ConstraintClause clause, Collection<String> columns, String suffix) {
-        return clause.name().map(Identifier::text).orElseGet(() -> draft.freeName(columns, suffix));
+        return clause.name()
+                .map(Identifier::text)
+                .orElseGet(() -> draft.madeNames().ofConstraint(columns, suffix));
     }
 
     /** The constraint of a unique index. */
     void addUnique(String name, Statement.IndexDeclaration index) {
+        if (draft.names().areExact() && find(new Identifier(name, true, index.position())) != null) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "table \"" + draft.name + "\" has a constraint \"" + name + "\"; a unique index needs another name",
+                    index.position());
+        }
         add(
                 new TableConstraint.Unique(
                         name,
@@ -178,6 +187,10 @@ final class ConstraintAlterations {
     }
 
     private List<String> names(List<Identifier> columns) {
+        return names(columns, false);
+    }
+
+    private List<String> names(List<Identifier> columns, boolean takesDocuments) {
         List<String> names = new ArrayList<>();
         for (Identifier column : columns) {
             String name = draft.isSqlTable()
@@ -187,7 +200,7 @@ final class ConstraintAlterations {
                 throw Refusal.twice("key column", column);
             }
             draft.slot(name)
-                    .filter(slot -> !slot.isPackable())
+                    .filter(slot -> !slot.isPackable() && !(takesDocuments && slot.holdsDocuments()))
                     .ifPresent(slot -> KeyAttributes.of(name, slot.definition.type(), column.position()));
             names.add(name);
         }
@@ -220,6 +233,7 @@ final class ConstraintAlterations {
     }
 
     void nameKey(String name) {
+        draft.hasUnnamedKey = false;
         draft.options.remove(TableTraits.KEY_NAME_TAG);
         if (!name.equals(draft.keyName())) {
             draft.options.put(TableTraits.KEY_NAME_TAG, TableKeys.tagOfKeyName(name));
@@ -231,6 +245,7 @@ final class ConstraintAlterations {
         List<String> former = draft.key;
         boolean wasDeclared = hasDeclaredKey();
         draft.key = columns;
+        draft.hasUnnamedKey = !columns.isEmpty();
         dropUnsupported(cascades, position);
         if (draft.before != null) {
             former.stream()
@@ -252,7 +267,8 @@ final class ConstraintAlterations {
                 : new TableDraft(
                         draft.binding,
                         DefinitionBinder.current(
-                                        draft.binding, draft.binding.catalog().table(rule.table()))
+                                        draft.binding,
+                                        DefinedNames.of(draft.binding).table(rule.table()))
                                 .writable(rule.table().position()));
         if (StoredNames.isTemporary(parent.name) != StoredNames.isTemporary(draft.name)) {
             throw Refusal.invalid(
@@ -261,7 +277,10 @@ final class ConstraintAlterations {
         }
         List<String> referenced = rule.referenced().isEmpty()
                 ? parent.key
-                : rule.referenced().stream().map(parent.scope()::name).toList();
+                : rule.referenced().stream()
+                        .map(parent.names()::read)
+                        .map(parent.scope()::name)
+                        .toList();
         if (referenced.size() != columns.size() || !isUnique(parent, referenced)) {
             throw Refusal.invalid(
                     referenced.isEmpty()
@@ -293,7 +312,7 @@ final class ConstraintAlterations {
     private boolean isOwn(Identifier table) {
         String own = draft.before == null ? draft.name : draft.before.name();
         return draft.binding.catalog().wouldMean(table, own)
-                || (!table.quoted()
+                || (!draft.names().read(table).quoted()
                         && table.text().equalsIgnoreCase(own)
                         && !draft.binding.catalog().hasTable(table.text()));
     }
@@ -325,7 +344,8 @@ final class ConstraintAlterations {
     }
 
     void drop(Alteration.DropConstraint drop) {
-        String name = drop.name().map(this::find).orElse(null);
+        String name =
+                drop.name().map(this::find).filter(this::countsAsConstraint).orElse(null);
         boolean isKey = drop.name().map(this::isUnnamedKey).orElse(true)
                 ? !draft.key.isEmpty()
                 : draft.keyName().equals(name) && hasDeclaredKey();
@@ -338,6 +358,23 @@ final class ConstraintAlterations {
         } else if (!drop.ifExists()) {
             throw unknown(drop.name().map(Identifier::text).orElse("PRIMARY KEY"), drop.position());
         }
+    }
+
+    /** PostgreSQL drops a unique index only with DROP INDEX. */
+    private boolean countsAsConstraint(String name) {
+        boolean isIndex = draft.constraints.stream()
+                .anyMatch(each -> each instanceof TableConstraint.Unique unique
+                        && unique.isIndex()
+                        && unique.name().equals(name));
+        if (isIndex
+                && draft.isSqlTable()
+                && draft.binding.options().dialect().has(Meaning.POSTGRESQL_NAMES)
+                && !draft.names().areExact()) {
+            draft.binding
+                    .warnings()
+                    .add(Execution.Warning.beforeEdition3("DROP CONSTRAINT leaves the unique index " + name));
+        }
+        return !isIndex || !draft.names().areExact();
     }
 
     private QueryException unknown(String name, Position position) {
@@ -441,6 +478,14 @@ final class ConstraintAlterations {
         String name = Optional.ofNullable(findAsListed(constraint))
                 .orElseThrow(() -> unknown(constraint.text(), constraint.position()));
         draft.checked.add(name);
+    }
+
+    /** Before edition 3, RENAME CONSTRAINT also takes an index. */
+    void requireConstraint(Identifier written) {
+        String name = draft.names().areExact() ? findAsListed(written) : null;
+        if (draft.names().areExact() && (name == null || !countsAsConstraint(name))) {
+            throw unknown(written.text(), written.position());
+        }
     }
 
     /** Renames a constraint, an index, or both. */

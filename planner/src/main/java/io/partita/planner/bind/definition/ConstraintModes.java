@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -43,7 +44,7 @@ final class ConstraintModes {
     }
 
     private static List<TableConstraint> find(Identifier name, SqlCatalog catalog) {
-        return DefinedNames.tables(catalog)
+        return catalog.dependencies().listed().ownersInAnyCase(SchemaObject.constraint(name.text())).stream()
                 .flatMap(table -> table.rules().constraints().stream())
                 .filter(each -> name.quoted()
                         ? each.name().equals(name.text())

@@ -2,19 +2,20 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class DefinedNames {
     private final SqlCatalog catalog;
     private final Consumer<Warning> warnings;
+    private final boolean areExact;
 
     public DefinedNames(SqlCatalog catalog, Consumer<Warning> warnings) {
+        this(catalog, warnings, false);
+    }
+
+    public static DefinedNames of(Binding binding) {
+        return new DefinedNames(binding.catalog(), binding.warnings()::add, binding.has(Meaning.EXACT_NAMES));
+    }
+
+    private DefinedNames(SqlCatalog catalog, Consumer<Warning> warnings, boolean areExact) {
+        this.areExact = areExact;
         this.catalog = catalog;
         this.warnings = warnings;
     }
@@ -69,7 +80,7 @@ public final class DefinedNames {
         }
         Named exact = catalog.exactly(name.text());
         if (exact != null) {
-            return exact;
+            return needsQuotes(name, exact) ? target(name.folded(), ifExists) : exact;
         }
         List<Named> others = inOtherCase(name);
         Named match = colliding(name, others);
@@ -87,6 +98,22 @@ public final class DefinedNames {
         return null;
     }
 
+    /** The table that a definition changes or refers to. Older editions find it in any case. */
+    SqlTable table(Identifier name) {
+        SqlTable table = catalog.table(name);
+        Named meant = needsQuotes(name, table) ? target(name.folded(), false) : table;
+        return meant instanceof SqlTable other ? other : catalog.table(name.folded());
+    }
+
+    /** Whether PostgreSQL would not take a name for a SQL object that was created in quotes. */
+    private boolean needsQuotes(Identifier name, Named named) {
+        return areExact
+                && named.nameCase() == NameCase.SENSITIVE
+                && !(named instanceof SqlTable table && !table.isSqlTable())
+                && !name.quoted()
+                && !StoredNames.shown(named.name()).equals(name.folded().text());
+    }
+
     /** The error for a new name that differs only in case from an existing one. */
     static QueryException taken(Identifier name, String kind, String existing) {
         return new QueryException(
@@ -102,30 +129,12 @@ public final class DefinedNames {
             return List.of();
         }
         List<String> names = new ArrayList<>(catalog.views().keySet());
-        ifPermitted(catalog::tableNames).forEach(names::addAll);
+        Dependencies.ifPermitted(catalog::tableNames).forEach(names::addAll);
         return names.stream()
                 .filter(name.text()::equalsIgnoreCase)
                 .distinct()
-                .flatMap(other -> ifPermitted(() -> catalog.exactly(other)))
+                .flatMap(other -> Dependencies.ifPermitted(() -> catalog.exactly(other)))
                 .toList();
-    }
-
-    /** All tables that the user may describe, as the catalog knows them. */
-    static Stream<SqlTable> tables(SqlCatalog catalog) {
-        return catalog.tableNames().stream()
-                .flatMap(name -> ifPermitted(() -> catalog.hasTable(name) ? catalog.table(name) : null));
-    }
-
-    /** Creating a table needs no permission to list or describe the tables of other programs. */
-    static <T> Stream<T> ifPermitted(Supplier<@Nullable T> request) {
-        try {
-            return Stream.ofNullable(request.get());
-        } catch (QueryException failure) {
-            if (failure.isDenial()) {
-                return Stream.empty();
-            }
-            throw failure;
-        }
     }
 
     private static String words(Named named) {

@@ -1,15 +1,13 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableDescription;
 import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -17,6 +15,7 @@ import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -32,8 +31,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the statements that define or show tables.  */
@@ -54,7 +55,7 @@ public final class DefinitionBinder {
         this.binding = binding;
         this.warnings = binding.warnings()::add;
         this.catalog = binding.catalog();
-        this.names = new DefinedNames(catalog, warnings);
+        this.names = DefinedNames.of(binding);
     }
 
     /** A table as the store has it now, after any change that it is under. */
@@ -103,7 +104,7 @@ public final class DefinitionBinder {
             return ConstraintModes.bind(set, catalog);
         }
         Plan plan = change(statement);
-        plan = plan == null ? SequenceBinder.bind(statement, binding) : plan;
+        plan = plan == null ? new SequenceBinder(binding).bind(statement) : plan;
         return plan == null ? show(statement) : plan;
     }
 
@@ -153,22 +154,21 @@ public final class DefinitionBinder {
 
     private @Nullable Plan change(Statement statement) {
         if (statement instanceof Statement.CreateIndex create) {
-            return new TableAlteration(catalog.table(create.table()), binding).bind(create);
+            return new TableAlteration(names.table(create.table()), binding).bind(create);
         } else if (statement instanceof Statement.DropIndex drop) {
             SqlTable owner = drop.table().map(catalog::table).orElseGet(() -> ownerOf(drop.index(), drop.ifExists()));
             return owner == null
                     ? new Plan.Unchanged()
                     : new TableAlteration(owner, binding).dropIndexes(List.of(drop));
         } else if (statement instanceof Statement.RenameIndex rename) {
-            return changeIndex(
-                    ownerOf(rename.index(), rename.ifExists()),
-                    new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position()));
+            SqlTable owner = ownerOf(rename.index(), rename.ifExists());
+            return owner == null ? new Plan.Unchanged() : new TableAlteration(owner, binding).renameIndex(rename);
         } else if (statement instanceof Statement.AlterIndex alter) {
             return changeIndex(
                     ownerOf(alter.index(), alter.ifExists()),
                     new Alteration.SetIndexOptions(alter.index(), alter.options(), alter.position()));
         } else if (statement instanceof Statement.Comment comment) {
-            SqlTable table = catalog.table(comment.table());
+            SqlTable table = names.table(comment.table());
             if (comment.constraint().isPresent() && !catalog.may("UpdateTable", table)) {
                 binding.warnWithoutEffect("COMMENT ON CONSTRAINT", "the user may not alter the table");
                 return new Plan.InOrder(List.of());
@@ -227,7 +227,17 @@ public final class DefinitionBinder {
         if (other != null && !ifNotExists) {
             throw DefinedNames.taken(name, "table", other);
         }
-        return other == null;
+        Namespace others = new Namespace(binding, catalog.newName(name));
+        if (!ifNotExists) {
+            others.requireFree(name);
+        }
+        return other == null
+                && !(ifNotExists && others.relation(name.folded().text()).isPresent() && isFolded(name));
+    }
+
+    /** The name of a new document table keeps its case. */
+    private static boolean isFolded(Identifier name) {
+        return name.equals(name.folded());
     }
 
     /** The table that has this name in another case, or null. The store itself refuses the same case. */
@@ -259,7 +269,12 @@ public final class DefinitionBinder {
                 .filter(Objects::nonNull)
                 .map(Named::name)
                 .toList();
-        List<Plan.Defining> plans = new ArrayList<>();
+        List<Plan.Defining> plans = new ArrayList<>(
+                new DependentDrops(binding, drop.dependents() == Statement.Dependents.CASCADE, drop.position())
+                        .ofSequencesOf(targets.values().stream()
+                                .filter(SqlTable.class::isInstance)
+                                .map(SqlTable.class::cast)
+                                .toList()));
         targets.forEach((name, target) -> {
             if (target instanceof View view) {
                 throw view.isNoTable(name.position());
@@ -280,7 +295,12 @@ public final class DefinitionBinder {
             plans.add(new Plan.DroppingTable(
                     target == null ? catalog.newName(name) : target.name(),
                     drop.ifExists(),
-                    drop.dependents(),
+                    drop.dependents() == Statement.Dependents.IGNORE
+                                    && target instanceof SqlTable table
+                                    && table.isSqlTable()
+                                    && binding.has(Meaning.KEPT_DEPENDENCIES)
+                            ? Statement.Dependents.RESTRICT
+                            : drop.dependents(),
                     followers));
         });
         return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
@@ -334,12 +354,15 @@ public final class DefinitionBinder {
                 .filter(Alteration.RenameTo.class::isInstance)
                 .map(rename -> ((Alteration.RenameTo) rename).name())
                 .toList();
-        SqlTable table = newNames.isEmpty() ? catalog.table(alter.table()) : target(alter.table());
+        SqlTable table = newNames.isEmpty() ? names.table(alter.table()) : target(alter.table());
         for (Identifier name : StoredNames.isTemporary(table.name()) ? List.<Identifier>of() : newNames) {
             String other = collidingTable(name);
             if (other != null && !other.equals(table.name())) {
                 throw DefinedNames.taken(name, "table", other);
             }
+        }
+        if (table.isSqlTable()) {
+            newNames.forEach(new Namespace(binding, table.name())::requireFreeBeside);
         }
         Alteration.ChangeReplica ofReplica = alter.alterations().stream()
                 .filter(Alteration.ChangeReplica.class::isInstance)
@@ -349,50 +372,40 @@ public final class DefinitionBinder {
         return ofReplica != null
                 ? ReplicaRules.bind(
                         current(binding, table), ofReplica, alter.alterations().size(), catalog)
-                : new TableAlteration(table, binding).bind(alter.alterations(), alter.position());
+                : inPasses(table, alter);
+    }
+
+    /** Older editions and the dialect sql also take clauses that make sense only in their written order. */
+    private Plan inPasses(SqlTable table, Statement.AlterTable alter) {
+        List<Alteration> ordered = ClausePasses.ordered(alter.alterations());
+        Set<Warning> earlier = Set.copyOf(binding.warnings());
+        try {
+            return new TableAlteration(table, binding).bind(ordered, alter.position());
+        } catch (QueryException refusal) {
+            if (ordered.equals(alter.alterations())
+                    || refusal.getCause() instanceof StoreException
+                    || (table.isSqlTable() && binding.has(Meaning.EXACT_NAMES))) {
+                throw refusal;
+            }
+            binding.warnings().retainAll(earlier);
+            return new TableAlteration(table, binding).bind(alter.alterations(), alter.position());
+        }
     }
 
     /** The one table that has an index of this name; null if none has, and the statement allows that. Tables that the user may not describe do not count. */
     private @Nullable SqlTable ownerOf(Identifier index, boolean ifExists) {
-        Identifier stored = new Identifier(TableKeys.indexName(index.text()), index.quoted(), index.position());
-        List<TableDefinition> tables = catalog.tableNames().stream()
-                .flatMap(table ->
-                        DefinedNames.ifPermitted(() -> catalog.keysOf(table).orElse(null)))
-                .map(TableDescription::definition)
-                .toList();
-        List<String> owners = tables.stream()
-                .filter(table -> NameMatch.of(
-                                        stored,
-                                        table.indexes().stream()
-                                                .map(IndexDefinition::name)
-                                                .toList())
-                                .found()
-                        != null)
-                .map(TableDefinition::name)
-                .toList();
-        if (owners.isEmpty()) {
-            owners = tables.stream()
-                    .filter(table -> TableKeys.keyName(table).equalsIgnoreCase(index.text()))
-                    .map(TableDefinition::name)
-                    .toList();
-        }
-        if (owners.isEmpty()) {
-            owners = DefinedNames.tables(catalog)
-                    .filter(table -> NameMatch.of(
-                                            index,
-                                            table.rules()
-                                                    .declarations()
-                                                    .idleIndexes()
-                                                    .keySet())
-                                    .found()
-                            != null)
-                    .map(SqlTable::name)
-                    .toList();
-        }
+        List<SqlTable> owners =
+                catalog.dependencies().listed().ownersInAnyCase(SchemaObject.index(index.text())).stream()
+                        .filter(table -> hasIndex(table, index))
+                        .toList();
+        owners = preferring(
+                owners, table -> !TableKeys.keyName(table.definition()).equalsIgnoreCase(index.text()));
+        owners = preferring(owners, table -> binding.has(Meaning.EXACT_NAMES) && StoredNames.isTemporary(table.name()));
         if (owners.size() > 1) {
             throw new QueryException(
                     QueryErrorCode.AMBIGUOUS_NAME,
-                    "the tables " + owners.get(0) + " and " + owners.get(1) + " both have an index " + index.text()
+                    "the tables " + owners.get(0).name() + " and "
+                            + owners.get(1).name() + " both have an index " + index.text()
                             + "; add ON and the table, or use ALTER TABLE",
                     index.position());
         } else if (owners.isEmpty() && !ifExists) {
@@ -401,6 +414,23 @@ public final class DefinitionBinder {
                     "no table has an index " + index.text() + "; SHOW INDEXES lists them",
                     index.position());
         }
-        return owners.isEmpty() ? null : catalog.table(owners.get(0));
+        return owners.isEmpty() ? null : owners.get(0);
+    }
+
+    private boolean hasIndex(SqlTable table, Identifier index) {
+        TableDraft draft = new TableDraft(binding, table);
+        Stream<String> names = Stream.concat(
+                draft.indexNames().stream(), draft.indexes.stream().map(IndexDefinition::name));
+        return draft.names()
+                        .find(
+                                new Identifier(TableKeys.indexName(index.text()), index.quoted(), index.position()),
+                                names.map(TableKeys::indexName).distinct().toList())
+                != null;
+    }
+
+    private static List<SqlTable> preferring(List<SqlTable> tables, Predicate<SqlTable> isPreferred) {
+        return tables.stream().anyMatch(isPreferred)
+                ? tables.stream().filter(isPreferred).toList()
+                : tables;
     }
 }

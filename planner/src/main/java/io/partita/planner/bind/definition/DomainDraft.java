@@ -8,7 +8,6 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ResolvedType;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -78,7 +77,7 @@ final class DomainDraft {
             put(rename.name(), checks.remove(existing(rename.constraint())));
         } else if (change instanceof Alteration.DropConstraint drop) {
             Identifier check = drop.name().orElseThrow();
-            checks.remove(drop.ifExists() ? NameMatch.of(check, checks.keySet()).found() : existing(check));
+            checks.remove(drop.ifExists() ? find(check) : existing(check));
         } else {
             existing(((Alteration.ValidateConstraint) change).constraint());
         }
@@ -90,8 +89,12 @@ final class DomainDraft {
         }
     }
 
+    private @Nullable String find(Identifier check) {
+        return new WrittenNames(binding, true).find(check, checks.keySet());
+    }
+
     private String existing(Identifier check) {
-        String found = NameMatch.of(check, checks.keySet()).found();
+        String found = find(check);
         if (found == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_INDEX,

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import com.google.common.collect.Maps;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
@@ -31,6 +32,7 @@ final class DraftNotes {
     private final Map<String, String> comments;
     private final Map<String, List<String>> included;
     private final Set<String> unvalidated;
+    private final Map<String, String> owners;
 
     DraftNotes(TableDraft draft, CatalogNotes before) {
         this.draft = draft;
@@ -39,6 +41,12 @@ final class DraftNotes {
         this.comments = new HashMap<>(before.comments());
         this.included = new HashMap<>(before.included());
         this.unvalidated = new HashSet<>(before.unvalidated());
+        this.owners = new HashMap<>(before.owners());
+    }
+
+    /** By sequence, the column that owns it. The caller may change the map. */
+    Map<String, String> owners() {
+        return owners;
     }
 
     private boolean keepsAll() {
@@ -109,6 +117,7 @@ final class DraftNotes {
 
     /** Follows renamed columns. */
     void follow(UnaryOperator<String> names) {
+        owners.replaceAll((sequence, column) -> names.apply(column));
         included.replaceAll((index, columns) -> columns.stream().map(names).toList());
     }
 
@@ -152,7 +161,11 @@ final class DraftNotes {
                 draft.constraints.stream()
                         .map(TableConstraint::name)
                         .filter(name -> !isValidated(name))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                Maps.filterEntries(
+                        owners,
+                        owner -> draft.sequences.contains(owner.getKey())
+                                && draft.slot(owner.getValue()).isPresent()));
     }
 
     private <T> Map<String, T> current(Map<String, T> notes) {

@@ -50,6 +50,11 @@ final class DraftResult {
     DraftResult(TableDraft draft, IndexAlterations indexes, Position position) {
         this.draft = draft;
         this.position = position;
+        if (draft.hasUnnamedKey && draft.names().areExact()) {
+            new ConstraintAlterations(draft, indexes).nameKey(draft.madeNames().ofKey(List.of(), "pkey"));
+        }
+        draft.madeNames().requireFreeIndexes(position);
+        new ColumnSequences(draft).requireSequences(position);
         this.key = KeyLayout.schema(draft);
         this.referrers = Referrers.of(draft);
         new TableOrdering(draft, indexes).serve(key, position);
@@ -281,6 +286,7 @@ final class DraftResult {
                 draft.newSequence,
                 draft.indexCapacity,
                 switches,
+                new Plan.LostColumns(draft.restricted, draft.cascading),
                 draft.isConcurrent);
         return draft.around(change);
     }

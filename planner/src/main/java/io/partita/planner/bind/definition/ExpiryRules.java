@@ -6,6 +6,7 @@ import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class ExpiryRules {
         if (isOwn && (given != null || draft.before == null)) {
             return Optional.ofNullable(given).map(TimeToLive::attribute);
         }
-        return DefinedNames.ifPermitted(() -> draft.binding
+        return Dependencies.ifPermitted(() -> draft.binding
                         .catalog()
                         .timeToLive(isOwn ? draft.before.name() : table)
                         .attribute())

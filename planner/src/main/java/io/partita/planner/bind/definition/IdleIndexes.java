@@ -4,7 +4,6 @@ import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -37,7 +36,8 @@ record IdleIndexes(TableDraft draft) {
                 .map(draft.scope()::name)
                 .distinct()
                 .toList();
-        String name = index.name().map(this::free).orElseGet(() -> draft.freeName(columns, "idx"));
+        String name =
+                index.name().map(this::free).orElseGet(() -> draft.madeNames().ofIndex(index));
         draft.idleIndexes.put(name, columns);
         draft.notes.index(name, index);
         draft.binding.warnWithoutEffect(
@@ -45,8 +45,8 @@ record IdleIndexes(TableDraft draft) {
                 "the index " + name + " is not built, and queries find the same rows without it");
     }
 
-    private String free(Identifier name) {
-        if (NameMatch.of(name, draft.partNames()).found() != null) {
+    String free(Identifier name) {
+        if (draft.names().find(name, draft.partNames()) != null) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
                     "table \"" + draft.name + "\" has an index \"" + name.text() + "\" already",
@@ -57,7 +57,7 @@ record IdleIndexes(TableDraft draft) {
 
     @Nullable
     String find(Identifier name) {
-        return NameMatch.of(name, draft.idleIndexes.keySet()).found();
+        return draft.names().find(name, draft.idleIndexes.keySet());
     }
 
     /** Takes a change if it drops or renames such an index. */

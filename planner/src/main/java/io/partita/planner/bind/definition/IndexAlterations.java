@@ -4,14 +4,12 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.planner.bind.definition.TableDraft.Slot;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
@@ -62,17 +60,17 @@ final class IndexAlterations {
     }
 
     Optional<IndexDefinition> find(Identifier name) {
-        String found = NameMatch.of(
+        String found = draft.names()
+                .find(
                         new Identifier(TableKeys.indexName(name.text()), name.quoted(), name.position()),
-                        draft.indexes.stream().map(IndexDefinition::name).toList())
-                .found();
+                        draft.indexes.stream().map(IndexDefinition::name).toList());
         return draft.indexes.stream()
                 .filter(index -> index.name().equals(found))
                 .findFirst();
     }
 
     /** Adds an index, and returns its name. */
-    String add(IndexDeclaration index, String suffix) {
+    String add(IndexDeclaration index) {
         index.name().filter(name -> new IdleIndexes(draft).find(name) != null).ifPresent(name -> {
             throw taken(name, name.text());
         });
@@ -80,12 +78,9 @@ final class IndexAlterations {
                 .ifPresent(name -> find(name).ifPresent(other -> {
                     throw taken(name, other.name());
                 }));
-        List<String> mentioned = index.columns().stream()
-                .flatMap(column -> RuleText.roots(column.value()).stream())
+        String name = index.name()
                 .map(Identifier::text)
-                .distinct()
-                .toList();
-        String name = index.name().map(Identifier::text).orElseGet(() -> draft.freeName(mentioned, suffix));
+                .orElseGet(() -> draft.madeNames().ofIndex(index));
         String stored = TableKeys.indexName(name);
         refuseKeyIndex(stored, index.position());
         requireDeclared(index);
@@ -125,10 +120,13 @@ final class IndexAlterations {
         if (draft.isSqlTable()
                 && draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
                 && TableTraits.CLOSED.equals(draft.options.get(TableTraits.COLUMNS_TAG))) {
-            index.projection().ifPresent(clause -> clause.included().forEach(draft.scope()::name));
+            index.projection()
+                    .ifPresent(clause ->
+                            clause.included().stream().map(draft.names()::read).forEach(draft.scope()::name));
             index.columns().stream()
                     .filter(column -> column.type().isEmpty() && index.kind() == Statement.IndexKind.DEFAULT)
                     .flatMap(column -> RuleText.roots(draft.scope().unqualified(column.value())).stream())
+                    .map(draft.names()::read)
                     .forEach(draft.scope()::name);
         }
     }
@@ -203,8 +201,9 @@ final class IndexAlterations {
                                         layout.slot(part).filter(Slot::isPlain).isPresent()));
         if (!isKey
                 && isPossible
+                && !draft.hasDocuments(unique.parts())
                 && unique.isEnforced()
-                && draft.globalIndexes() < TableValidation.MAX_GLOBAL_INDEXES
+                && draft.globalIndexes() < draft.mostIndexes()
                 && draft.indexes.stream().noneMatch(index -> index.name().equals(name))
                 && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnCurrentEngine())) {
             layout.add(
@@ -282,7 +281,7 @@ final class IndexAlterations {
 
     /** Refuses a draft with more global indexes than a table takes, before the statement has changed anything. */
     void checkCount(Position position) {
-        int most = TableValidation.MAX_GLOBAL_INDEXES;
+        int most = draft.mostIndexes();
         // Amazon raises the limit on request, so a table may be beyond it already.
         boolean grows = draft.before == null
                 || draft.indexes.size() > draft.before.definition().indexes().size();

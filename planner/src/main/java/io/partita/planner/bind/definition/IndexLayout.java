@@ -76,7 +76,7 @@ final class IndexLayout {
                 ? hashed(index)
                 : draft.storeOrdersKeys() ? ordered(hashed(index)) : inBuckets(index, position);
         draft.indexes.add(new IndexDefinition(index.name(), IndexDefinition.Scope.GLOBAL, key, index.projection()));
-        if (needsSibling(key) && draft.globalIndexes() < TableValidation.MAX_GLOBAL_INDEXES) {
+        if (needsSibling(key) && draft.globalIndexes() < draft.mostIndexes()) {
             draft.indexes.add(new IndexDefinition(
                     index.name() + TableKeys.SIBLING,
                     IndexDefinition.Scope.GLOBAL,

@@ -1,17 +1,21 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.LikePart;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +29,14 @@ final class LikeClause {
         this.like = like;
         this.draft = draft;
         this.source = new TableDraft(
-                draft.binding, DefinitionBinder.current(draft.binding, draft.binding.table(like.table())));
+                draft.binding,
+                DefinitionBinder.current(
+                        draft.binding,
+                        draft.binding.table(
+                                DefinedNames.of(draft.binding)
+                                        .table(like.table())
+                                        .name(),
+                                like.table().position())));
         if (!source.isSqlTable()) {
             throw Refusal.invalid(
                     "LIKE copies a SQL table; SHOW CREATE TABLE " + RuleText.ofName(source.name)
@@ -65,7 +76,11 @@ final class LikeClause {
             slot.alias = original.alias;
             slot.generated = includes(LikePart.GENERATED) ? original.generated : null;
             draft.columns.add(slot);
-            if (column.byDefault() instanceof ColumnDefault.Identity identity
+            if (column.byDefault() instanceof ColumnDefault.Identity serial && sharesSequence()) {
+                if (includes(LikePart.DEFAULTS)) {
+                    slot.definition = slot.definition.withDefault(ColumnSequences.drawing(serial.sequence()));
+                }
+            } else if (column.byDefault() instanceof ColumnDefault.Identity identity
                     && (includes(LikePart.IDENTITY) || (includes(LikePart.DEFAULTS) && !identity.always()))) {
                 columns.setIdentity(
                         name(column.name()),
@@ -78,6 +93,19 @@ final class LikeClause {
         if (includes(LikePart.DEFAULTS)) {
             draft.stamped.addAll(source.stamped);
         }
+    }
+
+    /** PostgreSQL's SERIAL is a default, so its copy draws from the same sequence. In older editions, the copy counts from 1 again. */
+    private boolean sharesSequence() {
+        boolean isSerial = source.options.containsKey(TableTraits.SERIAL_TAG)
+                && TableTraits.identityRange(source.before.definition()) < 0
+                && (StoredNames.isTemporary(draft.name) || !StoredNames.isTemporary(source.name));
+        if (isSerial && includes(LikePart.DEFAULTS) && !draft.keepsDependencies()) {
+            draft.binding
+                    .warnings()
+                    .add(Execution.Warning.beforeEdition3("the copy of a SERIAL column draws from the same sequence"));
+        }
+        return isSerial && draft.keepsDependencies();
     }
 
     /** The primary key, if it is copied. */
@@ -100,7 +128,16 @@ final class LikeClause {
                 draft.constraints.add(constraint);
             } else if (constraint instanceof TableConstraint.Unique unique && includes(LikePart.INDEXES)) {
                 draft.constraints.add(unique.with(
-                        freeName(unique.parts(), unique.isIndex() ? "idx" : "key"), TableConstraint.NO_GUARDS));
+                        unique.isIndex()
+                                ? indexName(unique.name(), unique.parts())
+                                : draft.madeNames()
+                                        .ofKey(
+                                                unique.parts().stream()
+                                                        .flatMap(part -> RuleText.columns(part).stream())
+                                                        .distinct()
+                                                        .toList(),
+                                                "key"),
+                        TableConstraint.NO_GUARDS));
             }
         }
         for (IndexDefinition index : TableKeys.declaredIndexes(source.before.definition())) {
@@ -111,7 +148,7 @@ final class LikeClause {
                 new IndexLayout(draft)
                         .add(
                                 new IndexLayout.Declared(
-                                        TableKeys.indexName(freeName(parts, "idx")),
+                                        TableKeys.indexName(indexName(index.name(), parts)),
                                         parts,
                                         TableKeys.condition(index.key(), source.packed),
                                         index.projection()),
@@ -121,12 +158,24 @@ final class LikeClause {
         }
     }
 
-    private String freeName(List<String> parts, String suffix) {
-        return draft.freeName(
-                parts.stream()
-                        .flatMap(part -> RuleText.columns(part).stream())
-                        .distinct()
-                        .toList(),
-                suffix);
+    private String indexName(String original, List<String> parts) {
+        return draft.madeNames()
+                .ofIndex(
+                        parts.stream()
+                                .map(part -> RuleText.column(part) == null
+                                        ? RuleText.parse(part)
+                                        : new Expression.PathExpression(
+                                                name(RuleText.column(part)), List.of(), like.position()))
+                                .toList(),
+                        source
+                                .before
+                                .rules()
+                                .declarations()
+                                .notes()
+                                .included()
+                                .getOrDefault(TableKeys.indexName(original), List.of())
+                                .stream()
+                                .map(this::name)
+                                .toList());
     }
 }

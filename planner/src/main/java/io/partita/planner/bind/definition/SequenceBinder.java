@@ -1,28 +1,29 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.parser.syntax.Expression;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Sequence;
-import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
-import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,37 +31,91 @@ import org.jspecify.annotations.Nullable;
 final class SequenceBinder {
     private static final int LONGEST_NAME = 600;
 
-    private SequenceBinder() {}
+    private final Binding binding;
+    private final SqlCatalog catalog;
+    private final Dependencies graph;
+
+    SequenceBinder(Binding binding) {
+        this.binding = binding;
+        this.catalog = binding.catalog();
+        this.graph = catalog.dependencies();
+    }
 
     /** The plan of such a statement; null for any other. */
-    static @Nullable Plan bind(Statement statement, Binding binding) {
+    @Nullable
+    Plan bind(Statement statement) {
         if (statement instanceof Statement.CreateSequence create) {
-            String name = name(create.sequence());
-            return owned(
-                    new Plan.CreatingSequence(sequence(name, create.numbering()), create.ifNotExists()),
-                    name,
-                    create.numbering(),
-                    binding);
+            return create(create);
         } else if (statement instanceof Statement.AlterSequence alter) {
-            String name = name(alter.sequence());
-            alter.numbering()
-                    .restart()
-                    .ifPresent(number ->
-                            checkRestart(binding.catalog().sequences().find(name), number, alter.numbering()));
-            return owned(
-                    new Plan.ChangingSequence(name, alter.ifExists(), alter.numbering()),
-                    name,
-                    alter.numbering(),
-                    binding);
+            return ifExists(alter.sequence(), alter.ifExists(), name -> alter(name, alter));
         } else if (statement instanceof Statement.RenameSequence rename) {
-            return rename(
-                    new Plan.RenamingSequence(name(rename.sequence()), rename.ifExists(), name(rename.name())),
-                    binding,
-                    rename.position());
+            return ifExists(rename.sequence(), rename.ifExists(), name -> rename(name, rename));
         } else if (statement instanceof Statement.DropSequence drop) {
-            return drop(drop, binding);
+            return ifExists(drop.sequence(), drop.ifExists(), name -> drop(name, drop));
         }
         return statement instanceof Statement.ShowSequences ? new Plan.Showing(Plan.Subject.SEQUENCES, null) : null;
+    }
+
+    /** Plans a change of a sequence under its stored name, unless it has another case and the edition minds that. */
+    private Plan ifExists(Identifier written, boolean ifExists, Function<String, Plan> plan) {
+        String name = catalog.sequenceMeant(checked(written));
+        Sequence other = inOtherCase(name, written);
+        if (other == null) {
+            return plan.apply(name);
+        } else if (ifExists) {
+            return new Plan.Unchanged();
+        }
+        throw new QueryException(
+                QueryErrorCode.UNKNOWN_TABLE,
+                "there is no sequence \"" + spelling(written) + "\"; did you mean \"" + other.shown() + "\"?",
+                written.position());
+    }
+
+    private @Nullable Sequence inOtherCase(String name, Identifier written) {
+        Sequence found = binding.has(Meaning.EXACT_NAMES) ? catalog.sequences().find(name) : null;
+        return found == null || found.isSpelt(spelling(written)) ? null : found;
+    }
+
+    private static String spelling(Identifier name) {
+        return name.folded().text();
+    }
+
+    /** Refuses a new name that another kind of object has, or a sequence in another case. */
+    private String newName(Identifier written) {
+        String name = spelling(checked(written));
+        Sequence other = inOtherCase(name, written);
+        if (other != null) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "there is a sequence \"" + other.shown()
+                            + "\", and the names of sequences have to differ by more than their case",
+                    written.position());
+        }
+        Namespace others = new Namespace(binding, "");
+        others.relation(name).filter(words -> !others.hasSequence(name)).ifPresent(words -> {
+            throw Namespace.taken(words, written.position());
+        });
+        return name;
+    }
+
+    private Plan create(Statement.CreateSequence create) {
+        String name = newName(create.sequence());
+        Plan.Defining plan = new Plan.CreatingSequence(sequence(name, create.numbering()), create.ifNotExists());
+        return create.ifNotExists()
+                        && !create.numbering().owner().isEmpty()
+                        && catalog.sequences().find(name) != null
+                        && binding.has(Meaning.KEPT_DEPENDENCIES)
+                ? plan
+                : owned(plan, name, create.numbering());
+    }
+
+    private Plan alter(String name, Statement.AlterSequence alter) {
+        Statement.Numbering options = alter.numbering();
+        options.restart().ifPresent(number -> checkRestart(catalog.sequences().find(name), number, options));
+        Plan.Defining plan = new Plan.ChangingSequence(name, alter.ifExists(), options);
+        return alter.ifExists() && catalog.sequences().find(name) == null
+                ? new Plan.Unchanged()
+                : owned(plan, name, options);
     }
 
     /** Where a sequence states no limit, its first number is one for RESTART, or 1 or -1 if that comes earlier. */
@@ -87,87 +142,64 @@ final class SequenceBinder {
      * The tables that draw from the sequence get its new name first, so no number is given twice. Their inserts fail until the sequence has
      * followed. If the sequence may not be able to follow, they stay as they are, and the execution says why.
      */
-    private static Plan rename(Plan.RenamingSequence plan, Binding binding, Position position) {
-        SqlCatalog catalog = binding.catalog();
+    private Plan rename(String sequence, Statement.RenameSequence rename) {
+        TemporarySchema schema = TemporarySchema.in(sequence);
+        String name = (schema == null ? "" : schema.prefix()) + newName(rename.name());
+        Plan.Defining plan = new Plan.RenamingSequence(sequence, rename.ifExists(), name);
         if (!binding.has(Meaning.WIDER_DEFINITIONS)
                 || !catalog.capabilities().transactions()
-                || catalog.sequences().find(plan.name()) != null
-                || catalog.stored().views().values().stream()
-                        .anyMatch(view -> view.query()
-                                .toLowerCase(Locale.ROOT)
-                                .contains(plan.sequence().toLowerCase(Locale.ROOT)))) {
+                || catalog.sequences().find(name) != null
+                || !graph.readers(SchemaObject.sequence(sequence)).isEmpty()) {
             return plan;
         }
-        List<SqlTable> tables = tablesThatDraw(plan.sequence(), binding);
-        boolean hasOtherOwner = DefinedNames.tables(catalog)
-                .anyMatch(table -> columnsThatDraw(table, plan.sequence()).isEmpty()
-                        && table.rules().sequences().stream().anyMatch(plan.sequence()::equalsIgnoreCase));
-        if (hasOtherOwner || tables.stream().anyMatch(table -> TableTraits.identityRange(table.definition()) >= 0)) {
+        List<SqlTable> tables = tablesOf(sequence);
+        if (tables.stream().anyMatch(table -> TableTraits.identityRange(table.definition()) >= 0)) {
             return plan;
         }
-        return new Plan.InOrder(Stream.concat(
-                        tables.stream()
-                                .map(table -> new TableAlteration(table, binding)
-                                        .follow(plan, columnsThatDraw(table, plan.sequence()), position)),
-                        Stream.of(plan))
-                .toList());
+        List<Plan.Defining> plans = change(tables, columns -> columns.rename(sequence, name), rename.position());
+        plans.add(plan);
+        return new Plan.InOrder(plans);
     }
 
     /** With CASCADE, the columns that draw from the sequence lose their defaults first. */
-    private static Plan drop(Statement.DropSequence drop, Binding binding) {
-        String name = name(drop.sequence());
-        List<Plan.Defining> plans = new ArrayList<>();
-        for (SqlTable table : tablesThatDraw(name, binding)) {
-            List<Identifier> columns = columnsThatDraw(table, name);
-            if (!drop.cascades()) {
+    private Plan drop(String name, Statement.DropSequence drop) {
+        List<SqlTable> tables = tablesOf(name);
+        for (SqlTable table : drop.cascades() ? List.<SqlTable>of() : tables) {
+            new TableSequences(table).drawing(name).stream().findFirst().ifPresent(column -> {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
-                        "column " + columns.get(0).text() + " of \"" + table.name()
-                                + "\" takes its numbers from the sequence " + name
+                        "column " + column + " of \"" + table.name() + "\" takes its numbers from the sequence " + name
                                 + "; add CASCADE to drop that default too, or set the sequence back with ALTER SEQUENCE .. RESTART",
                         drop.sequence().position());
-            }
-            plans.add(new TableAlteration(table, binding).disown(name, columns, drop.position()));
+            });
         }
-        plans.add(new Plan.DroppingSequence(name, drop.ifExists(), !plans.isEmpty()));
+        boolean isKept = binding.has(Meaning.KEPT_DEPENDENCIES);
+        List<Plan.Defining> plans = new ArrayList<>(new DependentDrops(binding, drop.cascades(), drop.position())
+                .ofViews(SchemaObject.sequence(name), List.of(), isKept));
+        // An older edition needs no right on a table that only owns the sequence.
+        List<SqlTable> changed = tables.stream()
+                .filter(table ->
+                        isKept || !new TableSequences(table).drawing(name).isEmpty())
+                .toList();
+        plans.addAll(change(changed, columns -> columns.forget(name), drop.position()));
+        plans.add(new Plan.DroppingSequence(name, drop.ifExists(), !changed.isEmpty()));
         return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
     }
 
-    /** Only a table that does so in the cache is described again. */
-    private static List<SqlTable> tablesThatDraw(String sequence, Binding binding) {
-        SqlCatalog catalog = binding.catalog();
-        return DefinedNames.ifPermitted(() -> catalog.sequences().find(sequence) == null ? null : catalog.tableNames())
-                .flatMap(Collection::stream)
-                .filter(name -> drawing(name, sequence, catalog).findAny().isPresent())
-                .flatMap(name -> {
-                    catalog.invalidate(name);
-                    return drawing(name, sequence, catalog);
-                })
-                .toList();
+    /** The tables that own a sequence or draw from it. */
+    private List<SqlTable> tablesOf(String sequence) {
+        SchemaObject object = SchemaObject.sequence(sequence);
+        Map<String, SqlTable> tables = new LinkedHashMap<>();
+        Dependencies.ifPermitted(() -> catalog.sequences().find(sequence))
+                .flatMap(found -> Stream.concat(graph.users(object).stream(), graph.owners(object).stream()))
+                .forEach(table -> tables.put(table.name(), table));
+        return List.copyOf(tables.values());
     }
 
-    private static Stream<SqlTable> drawing(String name, String sequence, SqlCatalog catalog) {
-        return DefinedNames.ifPermitted(() -> catalog.exactly(name) instanceof SqlTable table ? table : null)
-                .filter(table -> !columnsThatDraw(table, sequence).isEmpty());
-    }
-
-    private static List<Identifier> columnsThatDraw(SqlTable table, String sequence) {
-        return table.columns().stream()
-                .filter(column -> column.byDefault() instanceof ColumnDefault.Identity identity
-                        ? identity.sequence().equalsIgnoreCase(sequence)
-                        : column.byDefault() instanceof ColumnDefault.Value value
-                                && Operands.anyMatch(RuleText.parse(value.expression()), part -> draws(part, sequence)))
-                .map(column -> new Identifier(column.name(), true, Position.NONE))
-                .toList();
-    }
-
-    private static boolean draws(Expression expression, String sequence) {
-        return expression instanceof Expression.FunctionCall call
-                && call.name().text().equalsIgnoreCase(SequenceFunction.Kind.NEXTVAL.name())
-                && Operands.anyMatch(
-                        call,
-                        part -> part instanceof Expression.StringLiteral text
-                                && sequence.equalsIgnoreCase(SequenceFunction.name(AttributeValue.of(text.value()))));
+    private List<Plan.Defining> change(List<SqlTable> tables, Consumer<ColumnSequences> change, Position position) {
+        return tables.stream()
+                .map(table -> new TableAlteration(table, binding).changeSequences(change, position))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     static Sequence sequence(String name, Statement.Numbering options) {
@@ -181,27 +213,40 @@ final class SequenceBinder {
         }
     }
 
-    private static Plan owned(Plan.Defining plan, String sequence, Statement.Numbering options, Binding binding) {
+    /** Takes OWNED BY. The former owner gives the sequence up first, so an interrupted statement leaves it to no table, and not to two. */
+    private Plan owned(Plan.Defining plan, String sequence, Statement.Numbering options) {
         List<Identifier> owner = options.owner();
-        if (options.name().isPresent() || owner.size() == 1) {
+        boolean isOfNone = owner.size() == 1
+                && !owner.get(0).quoted()
+                && owner.get(0).text().equalsIgnoreCase("NONE");
+        if (options.name().isPresent() || (owner.size() == 1 && !isOfNone)) {
             throw Refusal.invalid(
-                    owner.size() == 1
-                            ? "OWNED BY takes a table and its column: OWNED BY orders.id"
+                    options.name().isEmpty()
+                            ? "OWNED BY takes NONE, or a table and its column: OWNED BY orders.id"
                             : "SEQUENCE NAME belongs to an identity column",
                     options.position());
+        } else if (owner.isEmpty()) {
+            return plan;
         }
-        return owner.isEmpty()
-                ? plan
-                : new Plan.InOrder(List.of(
-                        plan,
-                        new TableAlteration(binding.catalog().table(owner.get(0)), binding)
-                                .own(sequence, owner.get(1))));
+        SqlTable next = isOfNone ? null : DefinedNames.of(binding).table(owner.get(0));
+        List<SqlTable> former = plan instanceof Plan.CreatingSequence
+                ? List.of()
+                : graph.owners(SchemaObject.sequence(sequence)).stream()
+                        .filter(table -> next == null || !table.name().equals(next.name()))
+                        .toList();
+        List<Plan.Defining> plans = change(former, columns -> columns.transfer(sequence, null), options.position());
+        plans.add(0, plan);
+        if (next != null) {
+            plans.addAll(
+                    change(List.of(next), columns -> columns.transfer(sequence, owner.get(1)), options.position()));
+        }
+        return new Plan.InOrder(plans);
     }
 
-    private static String name(Identifier name) {
+    private static Identifier checked(Identifier name) {
         if (name.text().isEmpty() || name.text().length() > LONGEST_NAME) {
             throw Refusal.invalid("the name of a sequence has 1 to " + LONGEST_NAME + " characters", name.position());
         }
-        return name.text();
+        return name;
     }
 }

@@ -2,7 +2,6 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.system.StoredNames;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -28,12 +27,10 @@ import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.UserType;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that change one table: ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX. */
@@ -45,6 +42,7 @@ final class TableAlteration {
     private final IdleIndexes idleIndexes;
     private final ConstraintAlterations constraints;
     private final ColumnAlterations columns;
+    private final ColumnSequences sequences;
     private TableSwitches switches = TableSwitches.NONE;
 
     /** The table with its auto scaling after the options so far; null until one of them needs it. */
@@ -62,6 +60,7 @@ final class TableAlteration {
         this.idleIndexes = new IdleIndexes(draft);
         this.constraints = new ConstraintAlterations(draft, indexes);
         this.columns = new ColumnAlterations(draft, constraints, indexes);
+        this.sequences = new ColumnSequences(draft);
     }
 
     /**
@@ -112,43 +111,41 @@ final class TableAlteration {
         draft.isConcurrent = create.concurrently();
         if (!create.ifNotExists()
                 || (create.index().name().flatMap(indexes::find).isEmpty()
-                        && create.index().name().map(idleIndexes::find).isEmpty())) {
+                        && create.index()
+                                .name()
+                                .filter(this::isUniqueOfDocuments)
+                                .isEmpty()
+                        && create.index().name().map(idleIndexes::find).isEmpty()
+                        && create.index().name().filter(this::isOfRelation).isEmpty())) {
             addIndex(create.index(), create.unique());
         }
         return plan(create.position());
     }
 
-    /** The plan of OWNED BY. */
-    Plan.Defining own(String sequence, Identifier column) {
-        draft.existing(column);
-        draft.sequences.add(sequence.toLowerCase(Locale.ROOT));
-        return plan(column.position());
+    /** Such an index has only its guards. */
+    private boolean isUniqueOfDocuments(Identifier name) {
+        return draft.constraints.stream()
+                .anyMatch(each -> each instanceof TableConstraint.Unique unique
+                        && unique.name().equals(name.text())
+                        && draft.hasDocuments(unique.parts()));
     }
 
-    /** Lets the columns that draw from a sequence, and the table's claim to it, follow its new name. */
-    Plan.Defining follow(Plan.RenamingSequence renaming, List<Identifier> drawing, Position position) {
-        String name = renaming.name().toLowerCase(Locale.ROOT);
-        Pattern former = Pattern.compile("(?iu)'(\"?public\"?\\.)?\"?"
-                + Pattern.quote(renaming.sequence().replace("'", "''")) + "\"?'");
-        String literal = Matcher.quoteReplacement("'" + name.replace("'", "''") + "'");
-        for (Identifier column : drawing) {
-            TableDraft.Slot slot = draft.existing(column);
-            ColumnDefault old = slot.definition.byDefault();
-            slot.definition = slot.definition.withDefault(
-                    old instanceof ColumnDefault.Identity identity
-                            ? new ColumnDefault.Identity(identity.always(), name)
-                            : new ColumnDefault.Value(former.matcher(((ColumnDefault.Value) old).expression())
-                                    .replaceAll(literal)));
+    private boolean isOfRelation(Identifier name) {
+        return draft.madeNames().isOfRelation(name.text())
+                || (draft.names().areExact() && draft.indexNames().contains(name.text()));
+    }
+
+    /** The plan of a change of the sequences that the columns own or draw from. */
+    Plan.Defining changeSequences(Consumer<ColumnSequences> change, Position position) {
+        change.accept(sequences);
+        return plan(position);
+    }
+
+    Plan.Defining renameIndex(Statement.RenameIndex rename) {
+        if (!idleIndexes.change(new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position()))) {
+            constraints.rename(rename.index(), rename.name());
         }
-        draft.sequences.replaceAll(owned -> owned.equalsIgnoreCase(renaming.sequence()) ? name : owned);
-        return plan(position);
-    }
-
-    /** Drops the defaults of the columns that draw from a sequence, and the table's claim to it. */
-    Plan.Defining disown(String sequence, List<Identifier> drawing, Position position) {
-        drawing.forEach(column -> columns.setDefault(column, Optional.empty()));
-        draft.sequences.removeIf(sequence::equalsIgnoreCase);
-        return plan(position);
+        return plan(rename.position());
     }
 
     Plan.Defining dropIndexes(List<Statement.DropIndex> drops) {
@@ -158,7 +155,13 @@ final class TableAlteration {
     /** With its table, DROP INDEX is also MySQL's statement for dropping a unique constraint. */
     private Alteration alteration(Statement.DropIndex drop) {
         String name = constraints.find(drop.index());
-        if (drop.table().isEmpty()
+        if (draft.names().areExact() && draft.keyName().equals(name)) {
+            throw new QueryException(
+                    QueryErrorCode.DEPENDENT_OBJECTS,
+                    "the index " + name + " belongs to the primary key; to drop both, write ALTER TABLE "
+                            + DefinitionText.name(table.name()) + " DROP CONSTRAINT " + DefinitionText.name(name),
+                    drop.index().position());
+        } else if (drop.table().isEmpty()
                 && draft.constraints.stream()
                         .anyMatch(each -> each instanceof TableConstraint.Unique unique
                                 && !unique.isIndex()
@@ -199,6 +202,10 @@ final class TableAlteration {
     }
 
     private Plan.Defining plan(Position position) {
+        if (draft.isSqlTable() && draft.columns.isEmpty()) {
+            throw Refusal.invalid("a table needs a column; DROP TABLE drops this one", position);
+        }
+        sequences.dropWithColumns(position);
         ExpiryRules.check(draft, switches, position);
         return new DraftResult(draft, indexes, position).change(switches);
     }
@@ -239,6 +246,7 @@ final class TableAlteration {
         } else if (alteration instanceof Alteration.DropConstraint drop) {
             constraints.drop(drop);
         } else if (alteration instanceof Alteration.RenameConstraint rename) {
+            constraints.requireConstraint(rename.constraint());
             constraints.rename(rename.constraint(), rename.name());
         } else if (alteration instanceof Alteration.ValidateConstraint validate) {
             constraints.validate(validate.constraint());
@@ -308,7 +316,15 @@ final class TableAlteration {
             return;
         }
         List<Statement.Option> options = StorageOptions.without(index.options(), draft.binding);
-        String name = indexes.add(index, "idx");
+        if (isUnique && options.isEmpty() && draft.isSqlTable() && draft.hasDocuments(indexes.parts(index))) {
+            constraints.addUnique(
+                    index.name()
+                            .map(idleIndexes::free)
+                            .orElseGet(() -> draft.madeNames().ofIndex(index)),
+                    index);
+            return;
+        }
+        String name = indexes.add(index);
         if (isUnique) {
             constraints.addUnique(name, index);
         }

@@ -11,6 +11,7 @@ import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.Statement.CreateTable;
@@ -30,6 +31,7 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +89,7 @@ final class TableDeclaration {
         OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
         likes.forEach(LikeClause::copyRules);
         // A foreign key may refer to a unique constraint that is written after it.
-        clauses.stream()
+        withoutRepeatedKeys().stream()
                 .filter(clause -> !(clause.rule() instanceof ConstraintClause.Primary))
                 .sorted(Comparator.comparing(clause -> clause.rule() instanceof ConstraintClause.References))
                 .forEach(constraints::add);
@@ -96,7 +98,7 @@ final class TableDeclaration {
             if (index.method().isPresent()) {
                 new IdleIndexes(draft).add(index, false);
             } else {
-                capacities.put(TableKeys.indexName(indexes.add(index, "idx")), index.options());
+                capacities.put(TableKeys.indexName(indexes.add(index)), index.options());
             }
         }
         TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
@@ -118,6 +120,35 @@ final class TableDeclaration {
                 Objects.requireNonNullElse(switches.recoveryDays(), 0),
                 filling);
         return draft.preceding.isEmpty() || draft.binding.catalog().hasTable(draft.name) ? plan : draft.around(plan);
+    }
+
+    /** PostgreSQL makes one index of the keys of a new table that have the same columns. It gets the first name that any of them has. */
+    private List<ConstraintClause> withoutRepeatedKeys() {
+        if (!draft.names().areExact()) {
+            return clauses;
+        }
+        List<ConstraintClause> kept = new ArrayList<>();
+        Map<List<Object>, Integer> places = new HashMap<>();
+        for (ConstraintClause clause : clauses) {
+            if (!(clause.rule() instanceof ConstraintClause.Unique unique)
+                    || !clause.isEnforced()
+                    || clause.timing() != ConstraintClause.Timing.NOT_DEFERRABLE) {
+                kept.add(clause);
+                continue;
+            }
+            List<String> parts = unique.columns().stream().map(Identifier::text).toList();
+            if (parts.equals(draft.key) && !unique.nullsAreEqual()) {
+                clause.name().filter(name -> draft.hasUnnamedKey).ifPresent(name -> constraints.nameKey(name.text()));
+                continue;
+            }
+            Integer earlier = places.putIfAbsent(List.of(parts, unique.nullsAreEqual()), kept.size());
+            if (earlier == null) {
+                kept.add(clause);
+            } else if (kept.get(earlier).name().isEmpty()) {
+                kept.set(earlier, clause);
+            }
+        }
+        return kept;
     }
 
     private void checkKeyless(Statement.Option option) {
@@ -207,6 +238,7 @@ final class TableDeclaration {
                     .filter(Objects::nonNull)
                     .map(this::keyColumn)
                     .toList();
+            draft.hasUnnamedKey = true;
         } else if (sort != null) {
             throw withoutKey();
         } else if (mayBeImplied && !draft.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {

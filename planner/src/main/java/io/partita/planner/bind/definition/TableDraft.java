@@ -1,12 +1,13 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -15,7 +16,6 @@ import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.StoredExpressions;
 import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
@@ -40,17 +40,17 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +102,21 @@ final class TableDraft {
     /** Whether the statement says CONCURRENTLY. */
     boolean isConcurrent;
 
+    /** Whether the statement has given the table a primary key, and no name for it. */
+    boolean hasUnnamedKey;
+
+    /** The former names of the columns that no view may use any more, and of those whose views are dropped. */
+    final Set<String> restricted = new HashSet<>();
+
+    final Set<String> cascading = new HashSet<>();
+
+    /** The sequences that lose their columns, each with whether the statement says CASCADE. */
+    final Map<String, Boolean> orphans = new TreeMap<>();
+
+    /** The sequences that a later step of the statement gives their names. */
+    final Set<String> comingSequences = new HashSet<>();
+
+    private @Nullable MadeNames madeNames;
     private int lastId;
     private @Nullable Boolean keepsRules;
 
@@ -172,6 +187,11 @@ final class TableDraft {
 
         boolean isPackable() {
             return definition.type().mayBeKey() || definition.type() == AttributeType.BOOL;
+        }
+
+        /** Whether it holds JSON, a map or a list. Guards can keep those unique, but no index has them. */
+        boolean holdsDocuments() {
+            return definition.type() == AttributeType.M || definition.type() == AttributeType.L;
         }
 
         KeyAttribute attribute() {
@@ -247,6 +267,16 @@ final class TableDraft {
         return indexes.stream().filter(IndexDefinition::isGlobal).count();
     }
 
+    /** A node of release 0.5.0 would refuse every later change of a table beyond Amazon's limit. */
+    int mostIndexes() {
+        Capabilities store = binding.catalog().capabilities();
+        return store.hasGate()
+                        && !store.awaitsForks()
+                        && !binding.options().transactions().hasAmazonLimits()
+                ? TableValidation.mostGlobalIndexes(options)
+                : TableValidation.MAX_GLOBAL_INDEXES;
+    }
+
     int nextId() {
         return ++lastId;
     }
@@ -256,8 +286,16 @@ final class TableDraft {
     }
 
     Optional<Slot> find(Identifier column) {
-        return slot(
-                NameMatch.of(column, columns.stream().map(Slot::name).toList()).found());
+        return slot(names().find(column, columnNames()));
+    }
+
+    private List<String> columnNames() {
+        return columns.stream().map(Slot::name).toList();
+    }
+
+    /** Whether a change must leave the views and defaults of others readable. */
+    boolean keepsDependencies() {
+        return isSqlTable() && binding.has(Meaning.KEPT_DEPENDENCIES);
     }
 
     Optional<Slot> slot(@Nullable String column) {
@@ -266,10 +304,11 @@ final class TableDraft {
 
     /** @throws QueryException UNKNOWN_COLUMN */
     Slot existing(Identifier column, String cure) {
+        String hint = WrittenNames.hint(column, columnNames());
         return find(column)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,
-                        "table " + name + " declares no column " + column.text() + cure,
+                        "table " + name + " declares no column " + column.text() + (hint.isEmpty() ? cure : hint),
                         column.position()));
     }
 
@@ -305,7 +344,7 @@ final class TableDraft {
      */
     String text(Expression written, boolean isCondition, boolean isStored) {
         ColumnScope scope = scope();
-        Expression expression = scope.unqualified(written);
+        Expression expression = withExactNames(scope.unqualified(written));
         ExpressionBinder binder = expressions(scope);
         Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
         if (varies(bound, isStored)) {
@@ -320,6 +359,23 @@ final class TableDraft {
                         binding,
                         expression.position()),
                 scope::name);
+    }
+
+    /** Paths keep their case in the parser, and their binder takes any case. */
+    Expression withExactNames(Expression expression) {
+        List<Identifier> inexact = RuleText.roots(expression).stream()
+                .filter(root -> names().areExact()
+                        && scope().find(root)
+                                .filter(column ->
+                                        !column.name().equals(root.folded().text()))
+                                .isPresent())
+                .toList();
+        inexact.forEach(this::existing);
+        return inexact.isEmpty()
+                ? expression
+                : RuleText.parse(RuleText.renamed(
+                        StatementFormatter.format(expression),
+                        root -> root.folded().text()));
     }
 
     private static boolean varies(Scalar scalar, boolean withTime) {
@@ -377,16 +433,40 @@ final class TableDraft {
                 .toList();
     }
 
-    /** A name as PostgreSQL makes them: {@code orders_customer_fkey}, and then {@code orders_customer_fkey1}. */
-    String freeName(Collection<String> mentioned, String suffix) {
-        String stem = Stream.concat(Stream.of(StoredNames.shown(name)), mentioned.stream())
-                .collect(Collectors.joining("_"));
-        String wanted = stem.substring(0, Math.min(stem.length(), 200)) + "_" + suffix;
-        List<String> taken = partNames().stream().map(TableKeys::indexName).toList();
-        return IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> number == 0 ? wanted : wanted + number)
-                .filter(free -> !taken.contains(TableKeys.indexName(free)))
-                .findFirst()
-                .orElseThrow();
+    /** The names that PostgreSQL would list as indexes: those of its keys too, but none that only serves the store. */
+    Set<String> indexNames() {
+        Set<String> names = new TreeSet<>(idleIndexes.keySet());
+        indexes.stream()
+                .filter(index -> !Ordering.isKeyIndex(index)
+                        && !index.name().endsWith(TableKeys.SIBLING)
+                        && TableKeys.uniqueOf(index, constraints).isEmpty())
+                .forEach(index -> names.add(index.name()));
+        constraints.stream()
+                .filter(TableConstraint.Unique.class::isInstance)
+                .forEach(unique -> names.add(unique.name()));
+        if (!key.isEmpty()) {
+            names.add(keyName());
+        }
+        return names;
+    }
+
+    /** Whether a part of a unique constraint is a column of documents. */
+    boolean hasDocuments(List<String> parts) {
+        return isSqlTable()
+                && keepsRules()
+                && parts.stream()
+                        .flatMap(part -> slot(RuleText.column(part)).stream())
+                        .anyMatch(Slot::holdsDocuments);
+    }
+
+    WrittenNames names() {
+        return new WrittenNames(binding, isSqlTable());
+    }
+
+    MadeNames madeNames() {
+        if (madeNames == null) {
+            madeNames = new MadeNames(this);
+        }
+        return madeNames;
     }
 }

@@ -16,27 +16,32 @@ import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.view.following.TypeInView;
-import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.UserTypes;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds the statements about enums and domains. Each changes the tables that use a type first, and the type last. A table that has the change
@@ -47,10 +52,12 @@ final class UserTypeBinder {
 
     private final Binding binding;
     private final Map<String, UserType> types;
+    private final Dependencies graph;
 
     UserTypeBinder(Binding binding) {
         this.binding = binding;
         this.types = binding.catalog().types().all();
+        this.graph = binding.catalog().dependencies();
     }
 
     Plan.Defining bind(Statement.OfTypes statement) {
@@ -126,8 +133,14 @@ final class UserTypeBinder {
         return type;
     }
 
+    private @Nullable UserType find(Identifier name) {
+        String found = new WrittenNames(binding, true)
+                .find(new Identifier(UserTypes.stored(name), name.quoted(), name.position()), types.keySet());
+        return found == null ? null : types.get(found);
+    }
+
     private UserType existing(Identifier name) {
-        UserType type = UserTypes.among(types, name);
+        UserType type = find(name);
         if (type == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_INDEX,
@@ -230,7 +243,12 @@ final class UserTypeBinder {
     /** The text of a view can be understood only while all that it reads is unchanged. So a view changes before its views and its tables. */
     private Plan.Defining withViews(UserType type, Function<TypeInView, String> rewriting, Plan.Defining change) {
         List<Plan.Defining> plans = new ArrayList<>();
-        List<TypeInView> uses = binding.catalog().stored().views().values().stream()
+        List<TypeInView> uses = Stream.concat(
+                        Stream.of(SchemaObject.type(type.name())),
+                        graph.users(SchemaObject.type(type.name())).stream()
+                                .map(table -> SchemaObject.table(table.name())))
+                .flatMap(object -> graph.readers(object).stream())
+                .distinct()
                 .map(view -> new TypeInView(type, view, binding))
                 .sorted(Comparator.comparingInt(TypeInView::viewsRead).reversed())
                 .toList();
@@ -247,11 +265,11 @@ final class UserTypeBinder {
 
     private Plan.Defining drop(Statement.DropType drop) {
         List<UserType> dropped = drop.types().stream()
-                .filter(name -> !drop.ifExists() || UserTypes.among(types, name) != null)
+                .filter(name -> !drop.ifExists() || find(name) != null)
                 .map(this::existing)
                 .distinct()
                 .toList();
-        List<Plan.Defining> plans = changeColumns(dropped, drop.position(), (table, slot) -> {
+        List<Plan.Defining> plans = changeColumns(dropped, List.of(), drop.position(), (table, slot) -> {
             if (!drop.cascades()) {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
@@ -261,31 +279,45 @@ final class UserTypeBinder {
             }
             table.dropColumn(slot, drop.position());
         });
+        DependentDrops dependents = new DependentDrops(binding, drop.cascades(), drop.position());
+        dropped.forEach(type -> plans.addAll(
+                dependents.ofViews(SchemaObject.type(type.name()), List.of(), binding.has(Meaning.KEPT_DEPENDENCIES))));
         dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null, binding.text())));
         return plans.isEmpty() ? new Plan.Unchanged() : new Plan.InOrder(plans);
     }
 
     private Plan.Defining change(
             UserType before, UserType after, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
-        List<Plan.Defining> plans = changeColumns(List.of(before), position, ofColumn);
+        // A temporary table of another connection would refuse the new labels.
+        List<SqlTable> ofOthers =
+                before instanceof EnumType && binding.catalog().isOnPartita()
+                        ? graph.usersInOtherSessions(SchemaObject.type(before.name()))
+                        : List.of();
+        List<Plan.Defining> plans = changeColumns(List.of(before), ofOthers, position, ofColumn);
         plans.add(new Plan.ChangingType(before, after, binding.text()));
         return new Plan.InOrder(plans);
     }
 
     /** Each table is described again, because another client may just have given it a column of the type. */
     private List<Plan.Defining> changeColumns(
-            List<UserType> changed, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
+            List<UserType> changed,
+            List<SqlTable> further,
+            Position position,
+            BiConsumer<TableAlteration, Slot> ofColumn) {
         Predicate<UserType> isChanged = copy -> changed.stream()
                 .anyMatch(
                         type -> type.getClass().isInstance(copy) && type.name().equals(copy.name()));
-        SqlCatalog catalog = binding.catalog();
-        return (changed.isEmpty() ? List.<String>of() : catalog.tableNames())
-                .stream()
-                        .flatMap(name -> DefinedNames.ifPermitted(
-                                () -> catalog.exactly(name) instanceof SqlTable table ? table : null))
-                        .filter(table -> table.rules().declarations().types().values().stream()
-                                .anyMatch(isChanged))
-                        .map(table -> new TableAlteration(table, binding).changeColumns(isChanged, ofColumn, position))
-                        .collect(Collectors.toCollection(ArrayList::new));
+        Dependencies now =
+                changed.isEmpty() ? graph : binding.catalog().dependencies().refreshed();
+        Map<String, SqlTable> tables = new LinkedHashMap<>();
+        Stream.concat(
+                        changed.stream().flatMap(type -> now.users(SchemaObject.type(type.name())).stream()),
+                        further.stream())
+                .forEach(table -> tables.put(table.name(), table));
+        return tables.values().stream()
+                .filter(table ->
+                        table.rules().declarations().types().values().stream().anyMatch(isChanged))
+                .map(table -> new TableAlteration(table, binding).changeColumns(isChanged, ofColumn, position))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 }

@@ -30,6 +30,7 @@ import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.function.NamedFunction;
 import io.partita.planner.model.function.Parameter;
+import io.partita.planner.model.function.RandomBytes;
 import io.partita.planner.model.function.RandomValue;
 import io.partita.planner.model.function.ServerFacts;
 import io.partita.planner.model.function.Signature;
@@ -147,20 +148,26 @@ public final class FunctionBinder {
                 .findFirst()
                 .orElse(null);
         RandomValue random = RandomValue.find(name, binding.catalog()::randomUuid);
-        if (kind == null && random == null) {
+        boolean isOfBytes = name.equals(RandomBytes.NAME);
+        if (kind == null && random == null && !isOfBytes) {
             return null;
         }
         binding.stages().noteVolatileCall();
 
         int count = call.arguments().size();
-        if ((kind == null ? count > 0 : count < kind.fewest || count > kind.most)
+        if ((kind == null ? count != (isOfBytes ? 1 : 0) : count < kind.fewest || count > kind.most)
                 || call.star()
                 || call.distinct()
                 || call.over().isPresent()
                 || call.filter().isPresent()) {
             throw BindingRefusals.invalid(
-                    "wrong arguments: write " + name + "(" + (kind == null ? "" : kind.arguments) + ")",
+                    "wrong arguments: write " + name + "(" + (kind != null ? kind.arguments : isOfBytes ? "count" : "")
+                            + ")",
                     call.position());
+        } else if (isOfBytes) {
+            return new Scalar.Call(
+                    new RandomBytes(binding.catalog()::randomUuid),
+                    List.of(expressions.bind(call.arguments().get(0))));
         } else if (kind == null) {
             return new Scalar.Call(random, List.of());
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The labels that PostgreSQL gives the items of a SELECT. */
 public final class PostgresqlLabels {
-    private static final String UNNAMED = "?column?";
+    public static final String UNNAMED = "?column?";
 
     private PostgresqlLabels() {}
 

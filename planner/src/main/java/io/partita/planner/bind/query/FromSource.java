@@ -17,6 +17,7 @@ import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.function.RowIdentity;
 import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.type.ColumnDescription;
@@ -221,7 +222,11 @@ abstract sealed class FromSource {
         ColumnDescription describe(int column) {
             Scalar output = outputs.get(column);
 
-            String label = output instanceof Scalar.Attribute path ? ColumnLabels.of(path.path()) : name().text();
+            String label = output instanceof Scalar.Attribute path
+                    ? ColumnLabels.of(path.path())
+                    : output instanceof Scalar.Call call && call.function() == RowIdentity.CTID
+                            ? RowIdentity.COLUMN
+                            : name().text();
             return scope.describe(label, output);
         }
 

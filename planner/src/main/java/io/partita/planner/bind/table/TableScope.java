@@ -16,10 +16,13 @@ import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.function.RowIdentity;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -42,6 +45,7 @@ public final class TableScope implements Scope {
     private final @Nullable Identifier alias;
 
     private final @Nullable ViewOutputs view;
+    private final boolean hasSystemColumns;
 
     public TableScope(Binding binding, SqlTable table, @Nullable Identifier alias) {
         this(binding, table, alias, null);
@@ -58,6 +62,9 @@ public final class TableScope implements Scope {
         this.alias = alias;
 
         this.view = view;
+        this.hasSystemColumns = table.isSqlTable()
+                && (binding.has(Meaning.DECLARED_NAMES)
+                        || TableTraits.CLOSED.equals(table.definition().tags().get(TableTraits.COLUMNS_TAG)));
         names.noteTable(table);
     }
 
@@ -107,7 +114,9 @@ public final class TableScope implements Scope {
             return resolve(expression, view);
         }
         List<PathStep> steps = expression.steps();
-        if (beginsWithTable(expression)) {
+        if (use == Use.READ && isRowIdentity(expression)) {
+            return RowIdentity.of(table);
+        } else if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
                 if (use == Use.READ) {
                     names.checkSecondDot(table, first.name(), expression);
@@ -124,6 +133,22 @@ public final class TableScope implements Scope {
         }
         Path path = new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps));
         return new Scalar.Attribute(names.use(table, path, expression.position(), use));
+    }
+
+    private boolean isRowIdentity(PathExpression path) {
+        return path.steps().isEmpty()
+                ? isRowIdentity(path.root())
+                : path.steps().size() == 1
+                        && isTable(path.root())
+                        && path.steps().get(0) instanceof NameStep step
+                        && isRowIdentity(step.name());
+    }
+
+    /** Where a table takes undeclared attributes, {@code ctid} stays the name of one. */
+    private boolean isRowIdentity(Identifier name) {
+        return name.text().equalsIgnoreCase(RowIdentity.COLUMN)
+                && hasSystemColumns
+                && table.columns().stream().noneMatch(column -> column.name().equalsIgnoreCase(name.text()));
     }
 
     /** Before an arrow, a column hides a table of the same name. */
@@ -211,7 +236,7 @@ public final class TableScope implements Scope {
 
     public boolean hasColumn(Identifier name) {
         return view == null
-                ? names.find(table, name).isPresent()
+                ? isRowIdentity(name) || names.find(table, name).isPresent()
                 : view.find(name).isPresent();
     }
 

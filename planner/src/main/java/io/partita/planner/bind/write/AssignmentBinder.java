@@ -177,7 +177,11 @@ final class AssignmentBinder {
             return set(
                     path,
                     byDefault == null ? new Expression.NullLiteral(clause.position()) : byDefault,
-                    new ExpressionBinder(binding.fixed().in(SessionOptions.Dialect.SQL), null));
+                    new ExpressionBinder(
+                            binding.fixed()
+                                    .in(SessionOptions.Dialect.SQL)
+                                    .on(binding.catalog().stored()),
+                            null));
         }
         UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
         if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {

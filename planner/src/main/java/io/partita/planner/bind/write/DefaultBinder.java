@@ -38,7 +38,7 @@ public final class DefaultBinder {
     public static Scalar bind(ColumnDefault.Value value, SqlCatalog catalog, SessionOptions options) {
         Binding own = new Binding(
                 RuleText.SELECT + value.expression(),
-                catalog,
+                catalog.stored(),
                 options.withDialect(SessionOptions.Dialect.SQL),
                 new ParameterSlots(),
                 Literals.FIXED);

@@ -44,8 +44,11 @@ import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.WindowCall;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -60,6 +63,9 @@ final class OperatorOpener {
     private final @Nullable StepRows steps;
     private final SqlCatalog catalog;
     private final @Nullable ExecutedSubqueries subqueries;
+
+    /** The keys that the joins above need of views of the catalog. */
+    private Map<RowNode.Catalog, Set<AttributeValue>> joinKeys = Map.of();
 
     /**
      * Opens nodes.
@@ -156,6 +162,10 @@ final class OperatorOpener {
             return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Catalog view) {
             Arguments arguments = context.arguments();
+            Set<AttributeValue> keys = joinKeys.get(view);
+            if (keys != null) {
+                return new ListedTuples(view.view().rowsWith(keys, catalog, arguments));
+            }
             return new ListedTuples(view.view()
                     .rows(
                             catalog,
@@ -181,6 +191,11 @@ final class OperatorOpener {
 
     private Cursor<Row> combined(RowNode node, Demand demand) {
         if (node instanceof RowNode.HashJoin join) {
+            CatalogJoin ofCatalog = CatalogJoin.of(join);
+            if (ofCatalog != null && !joinKeys.containsKey(ofCatalog.view())) {
+                return ofCatalog.open(
+                        (side, keys) -> knowing(ofCatalog.view(), keys).open(side, demand.ofAllItems()), context);
+            }
             Demand left = ofLeft(join.kind(), demand);
             return HashJoin.open(
                     join, () -> open(join.left(), left), () -> open(join.right(), demand.ofAllItems()), context);
@@ -217,6 +232,16 @@ final class OperatorOpener {
                     context.execution());
         }
         throw new IllegalArgumentException("no items come of " + node);
+    }
+
+    private OperatorOpener knowing(RowNode.Catalog view, @Nullable Set<AttributeValue> keys) {
+        if (keys == null) {
+            return this;
+        }
+        OperatorOpener narrower = new OperatorOpener(catalog, context, steps, subqueries);
+        narrower.joinKeys = new IdentityHashMap<>(joinKeys);
+        narrower.joinKeys.put(view, keys);
+        return narrower;
     }
 
     private Cursor<Row> windowed(RowNode.Window window, Demand demand) {

@@ -7,12 +7,14 @@ import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
+import io.partita.planner.execute.schema.view.DependentViews;
 import io.partita.planner.execute.schema.view.ViewSuccession;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Executes definitions, and lets the catalog know. */
@@ -68,12 +71,7 @@ public final class DefinitionExecutor {
     public void execute(Plan.Defining plan) {
         try {
             List<Plan.Defining> steps = plan.steps().toList();
-            lifecycle.checkDrop(
-                    steps.stream()
-                            .filter(Plan.DroppingTable.class::isInstance)
-                            .map(Plan.DroppingTable.class::cast)
-                            .toList(),
-                    texts::tablesOf);
+            lifecycle.checkDrop(steps);
             if (steps.stream().anyMatch(Plan.ChangingType.class::isInstance)) {
                 new TypeChange(catalog.types(), changes, this::dispatch).run(steps);
             } else {
@@ -101,7 +99,7 @@ public final class DefinitionExecutor {
             lifecycle.create(creating, creating.filling() == null ? null : () -> queries.apply(creating.filling()));
         } else if (plan instanceof Plan.DroppingTable dropping) {
             views.beforeDrop(dropping.table());
-            lifecycle.drop(dropping, texts::tablesOf);
+            lifecycle.drop(dropping);
             dropped.add('"' + StoredNames.shown(dropping.table()) + '"');
         } else if (plan instanceof Plan.Unchanged) {
             // Ends the life of the cached plan: the next execution may have something to do.
@@ -161,12 +159,18 @@ public final class DefinitionExecutor {
         String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
         try {
             List<Execution.Warning> ofViews = new ArrayList<>();
+            UnaryOperator<View> follow =
+                    texts.following(plan, !execution.options().has(Meaning.QUIET_DEFINITIONS), ofViews::add);
+            DependentViews dependent = new DependentViews(store, catalog, execution);
             views.change(
                     plan,
-                    texts.following(plan, !execution.options().has(Meaning.QUIET_DEFINITIONS), ofViews::add),
+                    view -> dependent.admit(plan, view, (reader, column) -> texts.uses(reader, plan, column))
+                            ? follow.apply(view)
+                            : view,
                     (after, whenHeld) -> changes.change(
                             plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence), whenHeld));
             ofViews.forEach(execution::warn);
+            TableChanges.afterChange(plan, "the views of its dropped columns may be left", dependent::drop);
             TableChanges.afterChange(plan, "its new options may be missing", () -> {
                 plan.switches().apply(name, store);
                 if (plan.switches().recoveryDays() != null) {
@@ -219,9 +223,7 @@ public final class DefinitionExecutor {
     }
 
     private void change(Plan.ChangingSequence plan) {
-        if (!plan.ifExists()
-                || catalog.sequences().all().stream()
-                        .anyMatch(each -> each.name().equalsIgnoreCase(plan.sequence()))) {
+        if (!plan.ifExists() || catalog.sequences().find(plan.sequence()) != null) {
             catalog.sequences().change(plan.sequence(), sequence -> sequence.with(plan.options()));
         }
     }

@@ -5,14 +5,13 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Binds what the catalog keeps as SQL text, where only the execution finds that it needs it. */
 public interface StoredTexts {
-    /** The tables that a view reads now, for DROP TABLE … CASCADE and RESTRICT. */
-    List<String> tablesOf(View view);
+    /** Whether the query of a view uses a column of a table. A star does not count, because it follows the table. */
+    boolean uses(View view, Plan.ChangingTable change, String column);
 
     /** The defaults of a table, for ON DELETE SET DEFAULT. */
     RowDefaults defaultsOf(SqlTable table);

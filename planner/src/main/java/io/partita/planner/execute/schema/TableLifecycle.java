@@ -13,18 +13,17 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
+import io.partita.planner.execute.schema.view.DependentViews;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +101,7 @@ final class TableLifecycle {
 
     /** Drops the table of a statement that has failed. */
     void discard(String table) {
-        drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()), view -> List.of());
+        drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()));
     }
 
     /** Drops the new sequence of a definition that has failed, unless its table has it or may yet get it. */
@@ -125,27 +124,24 @@ final class TableLifecycle {
     /** The sequence that the table has now, or null. */
     private @Nullable String sequenceOf(String table) {
         catalog.invalidate(table);
-        return cachedSequenceOf(table);
-    }
-
-    private @Nullable String cachedSequenceOf(String table) {
         IdentityColumn column = catalog.hasTable(table)
                 ? IdentityColumn.of(catalog.table(table).description().definition())
                 : null;
         return column == null ? null : column.sequence();
     }
 
-    void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
+    void drop(Plan.DroppingTable plan) {
         String sequence = sequenceOf(plan.table());
         boolean isOfSource = sequence != null
                 && RestoreMark.in(catalog.table(plan.table()).definition().rules()) != null;
         List<String> owned = catalog.hasTable(plan.table())
                 ? catalog.table(plan.table()).rules().sequences()
                 : List.of();
-        List<String> views = dependentViews(plan, tablesOf);
+        DependentViews views = new DependentViews(store, catalog, execution);
+        views.admit(plan);
         try {
             changes.drop(plan.table(), plan.followers());
-            views.forEach(this::dropIfAllowed);
+            views.drop();
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                 throw QueryException.of(failure);
@@ -164,30 +160,17 @@ final class TableLifecycle {
         }
     }
 
-    /** Fails before the first table or foreign key is dropped, if a later step would be refused. */
-    void checkDrop(List<Plan.DroppingTable> plans, Function<View, List<String>> tablesOf) {
-        if (plans.size() > 1
+    /** Fails before the first table, foreign key or default is dropped, if a later step would be refused. */
+    void checkDrop(List<Plan.Defining> steps) {
+        List<Plan.DroppingTable> plans = steps.stream()
+                .filter(Plan.DroppingTable.class::isInstance)
+                .map(Plan.DroppingTable.class::cast)
+                .toList();
+        if ((steps.size() > 1 && !plans.isEmpty())
                 || plans.stream().anyMatch(plan -> !plan.followers().isEmpty())) {
-            plans.forEach(plan -> dependentViews(plan, tablesOf));
+            plans.forEach(new DependentViews(store, catalog, execution)::admit);
             changes.checkDrop(plans);
         }
-    }
-
-    /** Returns the views that go with a table, or fails if they keep it. */
-    private List<String> dependentViews(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
-        List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
-                ? List.of()
-                : catalog.views().values().stream()
-                        .filter(view -> tablesOf.apply(view).contains(plan.table()))
-                        .map(View::name)
-                        .toList();
-        if (plan.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_STATEMENT,
-                    "the view \"" + views.get(0) + "\" reads the table \"" + plan.table()
-                            + "\"; CASCADE drops its views too");
-        }
-        return views;
     }
 
     /** A right on a sequence that follows from its table ends when the table gives it up. The statement has taken effect by then, so it must not fail. */
@@ -210,32 +193,8 @@ final class TableLifecycle {
     private boolean isShared(String sequence) {
         return store.capabilities().tableChanges()
                 && !StoredNames.isTemporary(sequence)
-                && catalog.tableNames().stream().anyMatch(other -> draws(other, sequence));
-    }
-
-    /** Only a table that does so in the cache is described again. */
-    private boolean draws(String table, String sequence) {
-        try {
-            return sequence.equals(cachedSequenceOf(table)) && sequence.equals(sequenceOf(table));
-        } catch (QueryException failure) {
-            if (failure.isDenial()) {
-                return false;
-            }
-            throw failure;
-        }
-    }
-
-    /** A user may see the views of her table without the right to change them. */
-    private void dropIfAllowed(String view) {
-        try {
-            ViewTable.delete(store, view);
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.ACCESS_DENIED) {
-                throw failure;
-            }
-            execution.warn(new Execution.Warning(
-                    Execution.Warning.VIEW_AFFECTED,
-                    "the view \"" + view + "\" stays without its table: " + failure.getMessage()));
-        }
+                && !catalog.dependencies()
+                        .owners(SchemaObject.sequence(sequence))
+                        .isEmpty();
     }
 }

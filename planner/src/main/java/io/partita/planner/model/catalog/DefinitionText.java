@@ -117,7 +117,12 @@ public final class DefinitionText {
     }
 
     private String spelt(String name) {
-        return RuleText.ofName(name, dialect);
+        // Without quotes, a constraint or index would collide with one whose name has another case.
+        boolean hasTwin = Stream.concat(
+                        rules.constraints().stream().map(TableConstraint::name),
+                        table.indexes().stream().map(IndexDefinition::name))
+                .anyMatch(other -> other.equalsIgnoreCase(name) && !other.equals(name));
+        return hasTwin ? quoted(name) : RuleText.ofName(name, dialect);
     }
 
     public String statement() {

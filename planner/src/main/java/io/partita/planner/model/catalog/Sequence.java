@@ -1,18 +1,28 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigInteger;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers {@code start}, {@code start + increment} and so on.
  *
  * @param name in lower case: names of sequences ignore case
  * @param taken how many of the numbers are given out
+ * @param spelling the name in the case of its creation; null if a release before 0.6.0 has created it
  */
-public record Sequence(String name, long start, long increment, long taken, Limits limits) {
+public record Sequence(
+        String name,
+        long start,
+        long increment,
+        long taken,
+        Limits limits,
+        @Nullable String spelling) {
     public Sequence {
         name = name.toLowerCase(Locale.ROOT);
     }
@@ -27,7 +37,17 @@ public record Sequence(String name, long start, long increment, long taken, Limi
 
     /** A sequence that is only bound by BIGINT. */
     public Sequence(String name, long start, long increment, long taken) {
-        this(name, start, increment, taken, new Limits(start, Long.MIN_VALUE, Long.MAX_VALUE, false));
+        this(name, start, increment, taken, new Limits(start, Long.MIN_VALUE, Long.MAX_VALUE, false), null);
+    }
+
+    /** Its name for a client that minds the case, without the prefix of a temporary table. */
+    public String shown() {
+        return StoredNames.shown(Objects.requireNonNullElse(spelling, name));
+    }
+
+    /** Whether a name that has found it also has its case. */
+    public boolean isSpelt(String other) {
+        return spelling == null || spelling.equals(other) || shown().equals(other);
     }
 
     /**
@@ -60,11 +80,11 @@ public record Sequence(String name, long start, long increment, long taken, Limi
 
     /** The same after more numbers are given out. */
     public Sequence after(long numbers) {
-        return new Sequence(name, start, increment, taken + numbers, limits);
+        return new Sequence(name, start, increment, taken + numbers, limits, spelling);
     }
 
     public Sequence named(String other) {
-        return new Sequence(other, start, increment, taken, limits);
+        return new Sequence(other, start, increment, taken, limits, other);
     }
 
     /**
@@ -75,7 +95,7 @@ public record Sequence(String name, long start, long increment, long taken, Limi
      */
     public Sequence at(long number, boolean isTaken) {
         requireInRange(number);
-        return new Sequence(name, number, increment, isTaken ? 1 : 0, limits);
+        return new Sequence(name, number, increment, isTaken ? 1 : 0, limits, spelling);
     }
 
     private void requireInRange(long number) {
@@ -94,7 +114,7 @@ public record Sequence(String name, long start, long increment, long taken, Limi
                 options.min().orElse(limits.min()),
                 options.max().orElse(limits.max()),
                 options.cycles().orElse(limits.cycles()));
-        Sequence other = new Sequence(name, start, options.increment().orElse(increment), 0, changed);
+        Sequence other = new Sequence(name, start, options.increment().orElse(increment), 0, changed, spelling);
         options.start().ifPresent(other::requireInRange);
         if (options.restarts()) {
             return other.at(options.restart().orElse(changed.first()), false);
@@ -123,6 +143,6 @@ public record Sequence(String name, long start, long increment, long taken, Limi
                 options.min().orElse(cycles && increment > 0 ? Math.min(1, start) : Long.MIN_VALUE),
                 options.max().orElse(cycles && increment < 0 ? Math.max(-1, start) : Long.MAX_VALUE),
                 cycles);
-        return new Sequence(name, start, increment, 0, limits).at(start, false);
+        return new Sequence(name, start, increment, 0, limits, name).at(start, false);
     }
 }

@@ -1,9 +1,10 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -12,11 +13,12 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.names.NameLength;
 import io.partita.planner.model.session.DrawnNumbers;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -108,7 +110,7 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         DrawnNumbers drawn = arguments.execution() == null
                 ? new DrawnNumbers()
                 : arguments.execution().drawn();
-        String name = kind == Kind.LASTVAL ? "" : name(values.get(0));
+        String name = kind == Kind.LASTVAL ? "" : meant(values.get(0), arguments);
         if (name == null) {
             throw new QueryException(QueryErrorCode.TYPE_MISMATCH, kind + " takes a name in single quotes");
         }
@@ -136,9 +138,24 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         };
     }
 
+    /** The stored name of the sequence that an argument means, or the name of the table whose sequence is asked for. */
+    private @Nullable String meant(AttributeValue written, Arguments arguments) {
+        String name = name(written);
+        if (name == null || kind == Kind.PG_GET_SERIAL_SEQUENCE) {
+            return name;
+        } else if (NameLength.of(name) > NameLength.LIMIT
+                && arguments.has(Meaning.EXACT_NAMES)
+                && catalog.sequences().find(name) == null) {
+            name = NameLength.cut(name, NameLength.LIMIT);
+        }
+        return SCHEMA.matcher(((AttributeValue.StringValue) written).value()).find()
+                ? name
+                : catalog.sequenceMeant(name);
+    }
+
     private AttributeValue set(String name, AttributeValue number, boolean isTaken, DrawnNumbers drawn) {
         long value = ((AttributeValue.NumberValue) number).value().longValue();
-        catalog.sequences().change(name, sequence -> sequence.at(value, isTaken));
+        catalog.sequences().set(name, value, isTaken);
         if (isTaken) {
             drawn.set(name, value);
         }
@@ -147,19 +164,16 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
 
     private AttributeValue sequenceOf(String table, String column) {
         SqlTable found = catalog.table(new Identifier(table, false, Position.NONE));
-        ColumnDefault byDefault = found.columns().stream()
-                .filter(each -> each.name().equalsIgnoreCase(column))
+        IdentityColumn identity = IdentityColumn.of(found.definition());
+        return found.columns().stream()
+                .map(Column::name)
+                .filter(column::equalsIgnoreCase)
+                .limit(1)
+                .flatMap(name -> new TableSequences(found).ownedBy(name).stream())
                 .findFirst()
-                .map(Column::byDefault)
-                .orElse(null);
-        if (byDefault instanceof ColumnDefault.Identity identity) {
-            return AttributeValue.of(
-                    Sequences.nameInRange(identity.sequence(), TableTraits.identityRange(found.definition())));
-        }
-        return found.rules().sequences().stream()
-                .filter(name -> byDefault != null
-                        && byDefault.clause().toLowerCase(Locale.ROOT).contains(name))
-                .findFirst()
+                .map(name -> identity != null && identity.identity().sequence().equalsIgnoreCase(name)
+                        ? identity.sequence()
+                        : name)
                 .map(AttributeValue::of)
                 .orElse(AttributeValue.nullValue());
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import com.google.common.collect.Maps;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.document.StoredMap;
@@ -7,6 +8,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
@@ -55,6 +57,7 @@ public final class Sequences {
     private static final String MIN = "min";
     private static final String MAX = "max";
     private static final String CYCLES = "cycles";
+    private static final String SPELLING = "spelling";
 
     private final ItemStore store;
     private final Predicate<String> isListed;
@@ -102,9 +105,12 @@ public final class Sequences {
         return ask(() -> NamedItems.put(store, SystemTable.SEQUENCES, item(sequence), false));
     }
 
-    private static Item item(Sequence sequence) {
+    public static Item item(Sequence sequence) {
         Map<String, AttributeValue> item = new HashMap<>(attributes(sequence));
         item.put(NAME, AttributeValue.of(sequence.name()));
+        if (sequence.spelling() != null) {
+            item.put(SPELLING, AttributeValue.of(sequence.spelling()));
+        }
         return Item.of(item);
     }
 
@@ -112,7 +118,7 @@ public final class Sequences {
     public String createUnderFreeName(Sequence wanted) {
         Sequence sequence = wanted;
         for (int suffix = 1; !createIfFree(sequence); suffix++) {
-            sequence = wanted.named(wanted.name() + suffix);
+            sequence = wanted.named(Objects.requireNonNullElse(wanted.spelling(), wanted.name()) + suffix);
         }
         return sequence.name();
     }
@@ -154,10 +160,40 @@ public final class Sequences {
 
     /** Replaces a sequence by what follows from it. It repeats that if another client takes numbers meanwhile. */
     public void change(String name, UnaryOperator<Sequence> change) {
+        change(name, change, attribute -> true);
+    }
+
+    /** Sets the position of a sequence, which belongs to no transaction. */
+    public void set(String name, long number, boolean isTaken) {
+        change(name, sequence -> sequence.at(number, isTaken), Sequences::isOfPosition);
+    }
+
+    private static boolean isOfPosition(String attribute) {
+        return attribute.equals(START) || attribute.equals(TAKEN);
+    }
+
+    /** Whether an update of an item only takes numbers or sets the position. */
+    public static boolean movesOnly(Update update) {
+        return update.actions().stream()
+                .allMatch(action -> isOfPosition(action.path().attribute()));
+    }
+
+    /** The condition that the item of a sequence is defined as it was read, and has given out at most so many numbers. */
+    public static Condition stillDefined(Sequence read, long mostTaken) {
+        return new Condition.And(List.of(
+                Condition.equal(Path.of(START), AttributeValue.of(read.start())),
+                Condition.equal(Path.of(INCREMENT), AttributeValue.of(read.increment())),
+                new Condition.Comparison(
+                        Condition.Comparator.LESS_OR_EQUAL,
+                        Path.of(TAKEN),
+                        new Operand.Constant(AttributeValue.of(mostTaken)))));
+    }
+
+    private void change(String name, UnaryOperator<Sequence> change, Predicate<String> isWritten) {
         while (true) {
             Sequence now = take(name, 0, cost -> {});
             List<Update.Action> actions = new ArrayList<>();
-            new TreeMap<>(attributes(change.apply(now)))
+            new TreeMap<>(Maps.filterKeys(attributes(change.apply(now)), isWritten::test))
                     .forEach((attribute, value) ->
                             actions.add(new Update.SetTo(Path.of(attribute), new Update.Constant(value))));
             if (updateIfStill(now, actions)) {
@@ -262,7 +298,8 @@ public final class Sequences {
                             plain.start(),
                             plain.increment(),
                             plain.taken(),
-                            new Sequence.Limits(map.number(FIRST), map.number(MIN), map.number(MAX), map.flag(CYCLES)));
+                            new Sequence.Limits(map.number(FIRST), map.number(MIN), map.number(MAX), map.flag(CYCLES)),
+                            map.has(SPELLING) ? map.text(SPELLING) : null);
         } catch (IllegalArgumentException | ArithmeticException damaged) {
             throw QueryException.of(
                     QueryErrorCode.INVALID_DEFINITION,

@@ -30,6 +30,7 @@ import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -343,6 +344,11 @@ public final class SqlCatalog {
         return upkeep.columns(view, this);
     }
 
+    /** The graph of dependencies, for one statement. */
+    public Dependencies dependencies() {
+        return new Dependencies(this, cache.watch(), view -> upkeep.uses(view, this));
+    }
+
     /** The leases of other clients on tables. They outlive a statement, which may not wait for a whole lease. */
     public Leases<String> leases() {
         return upkeep.leases();
@@ -400,6 +406,22 @@ public final class SqlCatalog {
     /** The sequences; not cached. */
     public Sequences sequences() {
         return new Sequences(store, temporaryNames::shows);
+    }
+
+    /** The stored name of the sequence that a name without a schema means. That of a temporary table hides a permanent one. */
+    public String sequenceMeant(String name) {
+        String own = temporaryNames.prefix() + name;
+        return !own.equals(name)
+                        && Dependencies.ifPermitted(() -> sequences().find(own))
+                                .findAny()
+                                .isPresent()
+                ? own
+                : name;
+    }
+
+    /** The same for a name in a statement, which may follow {@code public}. */
+    public String sequenceMeant(Identifier name) {
+        return temporaryNames.isPermanent(name) ? name.text() : sequenceMeant(name.text());
     }
 
     /** The table as the store describes it now, for a statement that changes its schema. */
@@ -603,6 +625,18 @@ public final class SqlCatalog {
                     .filter(name -> !SystemTable.isCompanion(name))
                     .distinct()
                     .sorted()
+                    .toList();
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** The stored names of the temporary tables of other connections, as far as the store shows them to this user. */
+    public List<String> temporaryTablesOfOthers() {
+        try {
+            return store.listTables().stream()
+                    .filter(name ->
+                            !Databases.hides(name) && !SystemTable.isCompanion(name) && !temporaryNames.shows(name))
                     .toList();
         } catch (StoreException failure) {
             throw QueryException.of(failure);

@@ -4,8 +4,10 @@ import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.scope.Databases;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,11 @@ public interface TableUpkeep {
         public List<Column> columns(View view, SqlCatalog catalog) {
             throw new IllegalStateException("this catalog has no binder");
         }
+
+        @Override
+        public Set<SchemaObject> uses(View view, SqlCatalog catalog) {
+            throw new IllegalStateException("this catalog has no binder");
+        }
     };
 
     RowRules bind(SqlTable table);
@@ -51,6 +58,9 @@ public interface TableUpkeep {
     UUID randomUuid();
 
     List<Column> columns(View view, SqlCatalog catalog);
+
+    /** The tables, views, types and sequences that a view uses, also through other views. */
+    Set<SchemaObject> uses(View view, SqlCatalog catalog);
 
     /** Null if the store of the catalog is that of the default database. */
     default @Nullable Databases databases() {

@@ -5,8 +5,10 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.UserType;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tables, views and types that a plan rests on. The binder fills it, and afterwards any thread may read it. */
@@ -42,6 +46,19 @@ public final class UsedDefinitions {
 
     public Set<String> tableNames() {
         return new TreeSet<>(tables.keySet());
+    }
+
+    /** All of them, as nodes of the graph of dependencies. */
+    public Stream<SchemaObject> objects() {
+        return Stream.of(
+                        tables.keySet().stream().map(SchemaObject::table),
+                        views.keySet().stream().map(SchemaObject::view),
+                        types.keySet().stream().map(SchemaObject::type))
+                .flatMap(Function.identity());
+    }
+
+    public Collection<View> views() {
+        return List.copyOf(views.values());
     }
 
     public void add(View view) {

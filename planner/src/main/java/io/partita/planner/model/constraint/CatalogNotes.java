@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * @param comments by constraint
  * @param included by index, the columns after INCLUDE. The index holds all columns anyway, but is dropped with one of these
  * @param unvalidated the constraints that are NOT VALID, which a change of a column does not check
+ * @param owners by sequence, the column with which it is dropped
  */
 public record CatalogNotes(
         Map<String, String> aliases,
@@ -22,9 +23,10 @@ public record CatalogNotes(
         Map<String, String> methods,
         Map<String, String> comments,
         Map<String, List<String>> included,
-        Set<String> unvalidated) {
+        Set<String> unvalidated,
+        Map<String, String> owners) {
     public static final CatalogNotes NONE =
-            new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+            new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
     public CatalogNotes {
         aliases = Map.copyOf(aliases);
@@ -33,6 +35,7 @@ public record CatalogNotes(
         comments = Map.copyOf(comments);
         included = Map.copyOf(included);
         unvalidated = Set.copyOf(unvalidated);
+        owners = Map.copyOf(owners);
     }
 
     /** Returns the direction of a part of an index. */

@@ -117,6 +117,7 @@ final class RulesEncoding {
                 .putMap("methods", notes.methods(), AttributeValue::of)
                 .putMap("comments", notes.comments(), AttributeValue::of)
                 .putMap("included", notes.included(), RulesEncoding::textList)
+                .putMap("owners", notes.owners(), AttributeValue::of)
                 .put("sequences", rules.sequences())
                 .put("referrers", rules.referrers())
                 .put("lastId", rules.lastId());
@@ -391,7 +392,8 @@ final class RulesEncoding {
                         map(rules, "methods", StoredMap::text),
                         map(rules, "comments", StoredMap::text),
                         map(rules, "included", StoredMap::texts),
-                        rules.has("unvalidated") ? Set.copyOf(rules.texts("unvalidated")) : Set.of()));
+                        rules.has("unvalidated") ? Set.copyOf(rules.texts("unvalidated")) : Set.of(),
+                        map(rules, "owners", StoredMap::text)));
     }
 
     static <T> Map<String, T> map(StoredMap outer, String name, BiFunction<StoredMap, String, T> decode) {

@@ -139,8 +139,8 @@ public record TableRules(
 
     /** The rules without the notes that concern no write. */
     public TableRules withoutNotesOnParts() {
-        CatalogNotes ofColumns =
-                new CatalogNotes(declarations.notes().aliases(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+        CatalogNotes ofColumns = new CatalogNotes(
+                declarations.notes().aliases(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
         return new TableRules(
                 constraints,
                 packed,

@@ -37,6 +37,14 @@ final class BinaryFunctions {
                     "CONVERT_FROM(value STRING|BINARY, encoding STRING) STRING",
                     "the text of bytes in the encoding UTF8",
                     BinaryFunctions::text),
+            strict(
+                    "GET_BYTE(value STRING|BINARY, place INTEGER) INTEGER",
+                    "the byte at a place, counted from 0",
+                    BinaryFunctions::byteAt),
+            strict(
+                    "DIGEST(value STRING|BINARY, algorithm STRING) BINARY",
+                    "the hash of bytes or of a text, by md5, sha1, sha224, sha256, sha384 or sha512",
+                    in -> AttributeValue.of(digest(algorithm(in.text(1)), bytesOrText(in)))),
             hash(224),
             hash(256),
             hash(384),
@@ -56,10 +64,33 @@ final class BinaryFunctions {
     }
 
     static AttributeValue md5(Inputs in) {
-        byte[] bytes = in.value(0) instanceof AttributeValue.BinaryValue binary
+        return AttributeValue.of(HexFormat.of().formatHex(digest("MD5", bytesOrText(in))));
+    }
+
+    private static byte[] bytesOrText(Inputs in) {
+        return in.value(0) instanceof AttributeValue.BinaryValue binary
                 ? binary.bytes()
                 : in.text(0).getBytes(StandardCharsets.UTF_8);
-        return AttributeValue.of(HexFormat.of().formatHex(digest("MD5", bytes)));
+    }
+
+    private static String algorithm(String name) {
+        String upper = name.toUpperCase(Locale.ROOT);
+        if (!upper.matches("MD5|SHA(1|224|256|384|512)")) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "DIGEST takes md5, sha1, sha224, sha256, sha384 or sha512");
+        }
+        return upper.replace("SHA", "SHA-");
+    }
+
+    private static AttributeValue byteAt(Inputs in) {
+        byte[] bytes = bytes(in);
+        int place = in.integer(1);
+        if (place < 0 || place >= bytes.length) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "GET_BYTE has no place " + place + " in " + bytes.length + " bytes; it counts from 0");
+        }
+        return AttributeValue.of(Byte.toUnsignedInt(bytes[place]));
     }
 
     private static byte[] digest(String algorithm, byte[] bytes) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,11 @@ public record RandomValue(boolean isNumber, Supplier<UUID> source) implements Sc
 
     /** The text of a {@link Signature} for each name. */
     public static Stream<String> signatures() {
-        return Stream.concat(
-                OF_UUIDS.stream().map(name -> name + "() STRING"),
-                OF_NUMBERS.stream().map(name -> name + "() DOUBLE"));
+        return Stream.of(
+                        OF_UUIDS.stream().map(name -> name + "() STRING"),
+                        OF_NUMBERS.stream().map(name -> name + "() DOUBLE"),
+                        Stream.of(RandomBytes.NAME + "(count INTEGER) BINARY"))
+                .flatMap(Function.identity());
     }
 
     /** The function of a name in capitals, or null. */

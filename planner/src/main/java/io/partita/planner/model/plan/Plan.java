@@ -365,6 +365,19 @@ public sealed interface Plan {
     }
 
     /**
+     * The columns that a change drops or gives another type, by their former names.
+     *
+     * @param restricted those that no view may use
+     * @param cascading those whose views are dropped
+     */
+    record LostColumns(Set<String> restricted, Set<String> cascading) {
+        public LostColumns {
+            restricted = Set.copyOf(restricted);
+            cascading = Set.copyOf(cascading);
+        }
+    }
+
+    /**
      * ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX.
      *
      * @param before as the statement has read it
@@ -382,6 +395,7 @@ public sealed interface Plan {
             @Nullable Sequence sequence,
             Map<String, CapacityPlan> indexCapacity,
             TableSwitches switches,
+            LostColumns lost,
             boolean isConcurrent)
             implements Defining {
         public ChangingTable {
@@ -393,6 +407,7 @@ public sealed interface Plan {
         /** Whether the table is renamed, or a column is renamed, added, dropped or moved. */
         public boolean changesNames() {
             return !before.name().equals(after.name())
+                    || !lost.restricted().isEmpty()
                     || !columnNames(before.definition()).equals(columnNames(after))
                     || !columnNames(after).stream().allMatch(name -> name.equals(keptColumns.get(name)));
         }

@@ -693,6 +693,14 @@ public final class Execution extends CallLimit {
                     WITHOUT_EFFECT, words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita");
         }
 
+        /** The difference continues "with edition=3,". */
+        public static Warning beforeEdition3(String difference) {
+            return new Warning(
+                    OLDER_EDITION,
+                    "the statement has the meaning of its edition; with edition=3 (SET partita.edition = 3 on PostgreSQL's port), "
+                            + difference);
+        }
+
         /** The difference continues "with edition=2,". */
         public static Warning ofEdition(String difference) {
             return new Warning(

@@ -84,6 +84,10 @@ public enum Meaning {
     QUIET_DEFINITIONS(3, 3),
     /** The catalog lists the extension that every database of PostgreSQL has. */
     USUAL_EXTENSION(Meaning.NEVER, 3),
+    /** A definition matches the names of SQL objects exactly. Names have at most 63 bytes, and are made and kept apart as in PostgreSQL. */
+    EXACT_NAMES(Meaning.NEVER, 3),
+    /** A view of SQL tables keeps its columns, a sequence goes with its column, and a definition that would break a view or a default is refused. */
+    KEPT_DEPENDENCIES(3, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

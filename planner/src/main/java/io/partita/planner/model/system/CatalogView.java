@@ -10,11 +10,13 @@ import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,6 +132,17 @@ public final class CatalogView implements PgRelation {
      */
     public List<Tuple> rows(SqlCatalog catalog, Arguments arguments, @Nullable AttributeValue only) {
         return definition.rows(slots, SchemaObjects.of(catalog, arguments), only);
+    }
+
+    /** Reads the rows whose key column has one of some values. */
+    public List<Tuple> rowsWith(Collection<AttributeValue> keys, SqlCatalog catalog, Arguments arguments) {
+        int column = IntStream.range(0, columns.size())
+                .filter(this::isKey)
+                .findFirst()
+                .orElseThrow();
+        return keys.stream()
+                .flatMap(key -> rows(catalog, arguments, key).stream().filter(row -> key.equals(row.value(column))))
+                .toList();
     }
 
     @Override

@@ -69,6 +69,7 @@ final class InformationSchema {
                             row -> Map.of("a", "ALWAYS", "d", "BY DEFAULT").get(row.identity())),
             CatalogView.of("sequences", InformationSchema::sequences)
                     .qualified("sequence", Sequence::name)
+                    .with("sequence_name", SchemaObjects::nameOf)
                     .with("data_type", sequence -> "bigint")
                     .with("numeric_precision", sequence -> Long.SIZE)
                     .with("numeric_precision_radix", sequence -> 2)

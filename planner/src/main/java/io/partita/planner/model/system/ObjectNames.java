@@ -71,7 +71,7 @@ final class ObjectNames {
     /** PG_GET_SERIAL_SEQUENCE gives a name without quotes, whatever signs it has. */
     private Optional<Long> sequence(String name) {
         return objects.all(PgRelation.OfSequence.class)
-                .filter(sequence -> sequence.name().equals(name))
+                .filter(found -> found.sequence().name().equals(name))
                 .map(PgRelation::oid)
                 .findFirst();
     }

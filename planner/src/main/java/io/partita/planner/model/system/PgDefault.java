@@ -1,9 +1,12 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -15,6 +18,7 @@ import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -151,10 +155,23 @@ record PgDefault(SchemaObjects objects) {
                 : "(" + operand + ")::" + type.text(modifier);
     }
 
+    /** PostgreSQL shows the name that a sequence has, whatever the default has written. */
+    private Optional<String> drawing(Expression.FunctionCall call) {
+        List<String> drawn = TableSequences.drawnBy(new ColumnDefault.Value(StatementFormatter.format(call)));
+        return objects.sequences()
+                .filter(sequence -> drawn.equals(List.of(sequence.name())))
+                .findFirst()
+                .map(sequence ->
+                        "nextval('" + PgText.name(objects.nameOf(sequence)).replace("'", "''") + "'::regclass)");
+    }
+
     private String call(Expression.FunctionCall call, @Nullable PgType type, boolean isPretty) {
         String name = call.name().text();
         if (RuleText.isSwitch(call)) {
             return text(call.arguments().get(0), type, isPretty);
+        }
+        if (name.equalsIgnoreCase(SequenceFunction.Kind.NEXTVAL.name())) {
+            return drawing(call).orElseGet(() -> asStored(call, isPretty));
         }
         NamedFunction function = FunctionLibrary.find(name);
         if (function == null || function.signature().parameters().isEmpty()) {

@@ -54,12 +54,7 @@ interface PgRelation {
     }
 
     /** A sequence. No query can read it as a table, so it has no columns. */
-    record OfSequence(long oid, Sequence sequence) implements PgRelation {
-        @Override
-        public String name() {
-            return sequence.name();
-        }
-
+    record OfSequence(long oid, String name, Sequence sequence) implements PgRelation {
         @Override
         public PgNamespace namespace() {
             return PgNamespace.of(sequence.name());

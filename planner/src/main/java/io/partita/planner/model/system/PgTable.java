@@ -1,11 +1,11 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.system.StoredNames;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.dependency.TableSequences;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,13 +73,8 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
     /** The name of the sequence that belongs to a column, or null. */
     @Nullable
     String sequence(Column column) {
-        if (column.byDefault() instanceof ColumnDefault.Value value) {
-            return table.rules().sequences().stream()
-                    .filter(name -> value.expression().contains("'" + name + "'"))
-                    .findFirst()
-                    .orElse(null);
-        }
-        return column.byDefault() instanceof ColumnDefault.Identity identity ? identity.sequence() : null;
+        return new TableSequences(table)
+                .ownedBy(column.name()).stream().findFirst().orElse(null);
     }
 
     CatalogNotes notes() {

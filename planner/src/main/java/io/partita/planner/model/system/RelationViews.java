@@ -7,12 +7,12 @@ import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -157,7 +157,7 @@ final class RelationViews {
                     .with(
                             "schemaname",
                             sequence -> PgNamespace.of(sequence.name()).text())
-                    .with("sequencename", Sequence::name)
+                    .with("sequencename", SchemaObjects::nameOf)
                     .with("sequenceowner", (objects, sequence) -> objects.user())
                     .with("data_type", sequence -> PostgresqlType.INT8.oid())
                     .with("start_value", sequence -> sequence.limits().first())
@@ -214,24 +214,25 @@ final class RelationViews {
     }
 
     private static Stream<Dependency> ownedSequences(SchemaObjects objects) {
-        Map<String, Long> oids =
-                objects.all(PgRelation.OfSequence.class).collect(Collectors.toMap(PgRelation::name, PgRelation::oid));
+        Map<String, Long> oids = objects.all(PgRelation.OfSequence.class)
+                .collect(Collectors.toMap(row -> row.sequence().name(), PgRelation::oid));
         return objects.all(PgTable.class)
                 .flatMap(table -> table.columns().stream()
-                        .flatMap(column -> Optional.ofNullable(table.sequence(column))
-                                .map(oids::get)
-                                .map(oid -> new Dependency(
-                                        CatalogView.PG_CLASS,
-                                        oid,
-                                        CatalogView.PG_CLASS,
-                                        table.oid(),
-                                        table.number(column.name()),
-                                        new PgAttribute(table, 0, column)
-                                                        .identity()
-                                                        .isEmpty()
-                                                ? "a"
-                                                : "i"))
-                                .stream()));
+                        .flatMap(column -> new TableSequences(table.table())
+                                .ownedBy(column.name()).stream()
+                                        .filter(oids::containsKey)
+                                        .map(sequence -> new Dependency(
+                                                CatalogView.PG_CLASS,
+                                                oids.get(sequence),
+                                                CatalogView.PG_CLASS,
+                                                table.oid(),
+                                                table.number(column.name()),
+                                                new PgAttribute(table, 0, column)
+                                                                        .identity()
+                                                                        .isEmpty()
+                                                                || !sequence.equals(table.sequence(column))
+                                                        ? "a"
+                                                        : "i"))));
     }
 
     /** A foreign key needs the index of its parent, and the index of any other key belongs to its constraint. */

@@ -119,8 +119,8 @@ final class SchemaObjects {
                 }
             }
             sequences()
-                    .forEach(sequence ->
-                            all.add(new PgRelation.OfSequence(relationOids.next("", sequence.name()), sequence)));
+                    .forEach(sequence -> all.add(new PgRelation.OfSequence(
+                            relationOids.next("", sequence.name()), nameOf(sequence), sequence)));
             relations = byOid(all, PgRelation::oid);
         }
         return relations;
@@ -204,6 +204,11 @@ final class SchemaObjects {
             sequences = allowed(() -> catalog.sequences().all()).orElse(List.of());
         }
         return sequences.stream();
+    }
+
+    /** The name that the catalog shows for a sequence. */
+    String nameOf(Sequence sequence) {
+        return execution.options().has(Meaning.EXACT_NAMES) ? sequence.shown() : sequence.name();
     }
 
     /** The columns of relations, with the sampled attributes that the dialect can name. */

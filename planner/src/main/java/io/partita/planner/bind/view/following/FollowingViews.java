@@ -24,14 +24,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The views of a database as they must be after one change of a table. For one thread. */
 public final class FollowingViews {
-    private final Plan.ChangingTable change;
+    /** Null if no table changes, and the stars of the views are listed instead. */
+    private final Plan.@Nullable ChangingTable change;
+
     private final SqlCatalog catalog;
+    private final @Nullable String lost;
     private final Map<String, Rewritten> rewritten = new HashMap<>();
     private final Map<String, List<TracedColumn>> tables = new HashMap<>();
 
     private record Rewritten(ViewDraft draft, List<TracedColumn> columns) {}
 
     public FollowingViews(Plan.ChangingTable change, SqlCatalog catalog) {
+        this(change, catalog, null);
+    }
+
+    /** Follows the loss of one column of the table, and no other part of the change. */
+    public FollowingViews(Plan.@Nullable ChangingTable change, SqlCatalog catalog, @Nullable String lost) {
+        this.lost = lost;
         this.change = change;
         this.catalog = catalog;
     }
@@ -62,6 +71,19 @@ public final class FollowingViews {
                 view.fault() == null ? result.draft().fault : view.fault());
     }
 
+    /** The query of a view, with the present columns of its tables and views in the place of its stars. */
+    public static String withoutStars(View view, SqlCatalog catalog) {
+        FollowingViews views = new FollowingViews(null, catalog, null);
+        return parse(view)
+                .map(query -> views.draft(view, query, false).draft().edits.apply())
+                .orElse(view.query());
+    }
+
+    /** Whether a view could no longer be read. */
+    public boolean breaks(View view) {
+        return rewrite(view).draft().fault != null;
+    }
+
     private static Stream<String> consequences(Rewritten result) {
         if (result.draft().fault != null) {
             return Stream.of(
@@ -81,9 +103,7 @@ public final class FollowingViews {
     private Rewritten rewrite(View view) {
         if (!rewritten.containsKey(view.name())) {
             // A view that reads itself, or has no query, cannot be read and stays as it is.
-            rewritten.put(
-                    view.name(),
-                    new Rewritten(new ViewDraft(view, change.before().name(), false), List.of()));
+            rewritten.put(view.name(), new Rewritten(new ViewDraft(view, changedName(), false), List.of()));
             parse(view).ifPresent(query -> {
                 Rewritten inPlace = draft(view, query, false);
                 rewritten.put(view.name(), inPlace.draft().needsPinning ? draft(view, query, true) : inPlace);
@@ -101,7 +121,7 @@ public final class FollowingViews {
     }
 
     private Rewritten draft(View view, Query query, boolean isPinned) {
-        ViewDraft draft = new ViewDraft(view, change.before().name(), isPinned);
+        ViewDraft draft = new ViewDraft(view, changedName(), isPinned);
         List<TracedColumn> columns =
                 draft.named(new QueryRewriter(this, draft, List.of()).rewrite(query, null), view.columns().stream());
         List<String> labels = TracedColumn.labels(columns, State.AFTER);
@@ -130,13 +150,23 @@ public final class FollowingViews {
     }
 
     boolean isChanged(@Nullable Named named) {
-        return named instanceof SqlTable && named.name().equals(change.before().name());
+        return named instanceof SqlTable && named.name().equals(changedName());
+    }
+
+    private String changedName() {
+        return listsStars() ? "" : change.before().name();
+    }
+
+    boolean listsStars() {
+        return change == null;
     }
 
     /** Null unless this is the table, and the change renames it. */
     @Nullable
     String newName(@Nullable Named named) {
-        return isChanged(named) && !named.name().equals(change.after().name())
+        return lost == null
+                        && isChanged(named)
+                        && !named.name().equals(change.after().name())
                 ? change.after().name()
                 : null;
     }
@@ -151,11 +181,18 @@ public final class FollowingViews {
     }
 
     private List<TracedColumn> trace(SqlTable table) {
-        return isChanged(table)
+        if (listsStars()) {
+            return table.columns().stream()
+                    .map(TracedColumn.Name::of)
+                    .map(TracedColumn::fixed)
+                    .toList();
+        }
+        return lost == null && isChanged(table)
                 ? TracedColumn.of(change, catalog.withSample(change.before()).columns())
                 : catalog.withSample(catalog.fresh(table)).columns().stream()
                         .map(TracedColumn.Name::of)
-                        .map(TracedColumn::fixed)
+                        .map(name -> new TracedColumn(
+                                name, isChanged(table) && name.text().equals(lost) ? null : name, false))
                         .toList();
     }
 }

@@ -13,9 +13,12 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.nested.RangedValue;
 import io.partita.planner.model.plan.ChangeSource;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -99,7 +102,7 @@ final class FromRewriter {
         } else if (isRenamed || (isChanged && reference.index().isPresent())) {
             draft.edits.append(last, alias);
         }
-        scope.add(new Source(name, columns, named instanceof SqlTable));
+        scope.add(new Source(name, columns, named instanceof SqlTable), named != null);
     }
 
     /** An index without an alias goes by its own name in a join, and by that of its table alone. */
@@ -147,6 +150,8 @@ final class FromRewriter {
     }
 
     private void join(Relation.Join join) {
+        int begin = scope.stars().size();
+        Set<String> shared = new LinkedHashSet<>();
         rewrite(join.left());
         List<TracedColumn> left = scope.columns();
         rewrite(join.right());
@@ -155,14 +160,16 @@ final class FromRewriter {
         if (condition instanceof Relation.On on) {
             expressions.rewrite(on.condition());
         } else if (condition instanceof Relation.Using using) {
-            using.columns().forEach(name -> share(name.text()));
+            using.columns().forEach(name -> shared.add(name.text()));
         } else if (condition instanceof Relation.Natural) {
             for (State state : State.values()) {
-                TracedColumn.labels(both.subList(left.size(), both.size()), state).stream()
-                        .filter(TracedColumn.labels(left, state)::contains)
-                        .forEach(this::share);
+                TracedColumn.labels(left, state).stream()
+                        .filter(TracedColumn.labels(both.subList(left.size(), both.size()), state)::contains)
+                        .forEach(shared::add);
             }
         }
+        shared.forEach(this::share);
+        scope.stars().merge(begin, shared, draft.dialect.has(Meaning.COLUMN_LISTS));
     }
 
     private void share(String name) {

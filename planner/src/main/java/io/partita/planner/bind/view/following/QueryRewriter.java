@@ -103,6 +103,10 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
             if (item instanceof Query.AllColumns star) {
                 List<TracedColumn> starred = expressions.scope().star(star.qualifier());
                 columns.addAll(starred);
+                if (views.listsStars()) {
+                    Optional.ofNullable(expressions.scope().stars().text(star.qualifier(), draft.dialect))
+                            .ifPresent(text -> draft.edits.replace(star.position(), text));
+                }
                 star.qualifier()
                         .filter(map -> starred.isEmpty())
                         .ifPresent(map ->

@@ -20,6 +20,7 @@ final class TracedScope {
     private final @Nullable TracedScope outer;
     private final List<Source> sources = new ArrayList<>();
     private final Set<String> merged = new HashSet<>();
+    private final StarList stars = new StarList();
 
     /** What stands in FROM under one name. A table may have more attributes than its columns. */
     record Source(Identifier name, List<TracedColumn> columns, boolean isTable) {
@@ -47,7 +48,17 @@ final class TracedScope {
     }
 
     void add(Source source) {
+        add(source, false);
+    }
+
+    /** Adds a source, which may be a table or view of the catalog. */
+    void add(Source source, boolean isStored) {
         sources.add(source);
+        stars.add(source, isStored);
+    }
+
+    StarList stars() {
+        return stars;
     }
 
     /** Notes a column of USING, whose bare name belongs to no single source. */

@@ -14,9 +14,11 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.MergedWrite;
 import io.partita.planner.execute.write.transaction.WriteEvaluation;
+import io.partita.planner.model.catalog.Sequences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the writes of views, types and sequences in the state of a draft, until its commit sends them. For one thread at a time. */
 record DefinitionEdits(DraftTables tables, DraftReads reads) {
@@ -26,7 +28,7 @@ record DefinitionEdits(DraftTables tables, DraftReads reads) {
         return SystemTable.isShared(write.table())
                 && SystemTable.holdsDefinitions(write.table())
                 && !(write instanceof WriteRequest.UpdateItem update
-                        && update.update().actions().stream().allMatch(Update.Add.class::isInstance)
+                        && Sequences.movesOnly(update.update())
                         && !tables.state().items().containsKey(new ItemId(write.table(), update.key())));
     }
 
@@ -40,8 +42,37 @@ record DefinitionEdits(DraftTables tables, DraftReads reads) {
             throw StoreException.conditionFailed(write.options().returnItemOnFailure() ? found : null);
         }
         Item result = evaluation.after(found);
-        tables.set(tables.state().with(id, found, result), SystemTable.extendsCatalog(id.table()));
+        tables.set(
+                tables.state().with(id, found, result, drawn(write, found, result)),
+                SystemTable.extendsCatalog(id.table()));
         return new WriteResponse(evaluation.returned(found, result), Consumed.NOTHING);
+    }
+
+    /** The first number that a write takes from a sequence, or null. */
+    private static @Nullable Long drawn(WriteRequest write, @Nullable Item found, @Nullable Item result) {
+        if (!(write instanceof WriteRequest.UpdateItem update)
+                || !(update.update().actions().get(0) instanceof Update.Add)
+                || Objects.equals(found, result)) {
+            return null;
+        }
+        return Sequences.sequence(found).next();
+    }
+
+    private @Nullable WriteRequest ofAlteredSequence(ItemId id, DraftState.Edit edit) {
+        if (!id.table().equals(SystemTable.SEQUENCES.tableName())
+                || edit.before() == null
+                || edit.after() == null
+                || edit.before().equals(edit.after())) {
+            return null;
+        }
+        Item now = tables.base
+                .get(new GetRequest(id.table(), id.key(), Projection.ALL, true))
+                .item();
+        return now == null
+                ? null
+                : new AlteredSequence(
+                                Sequences.sequence(edit.before()), Sequences.sequence(edit.after()), edit.firstDrawn())
+                        .over(Sequences.sequence(now));
     }
 
     /** The writes for the commit, each on the condition that no other client has changed the item. */
@@ -54,7 +85,10 @@ record DefinitionEdits(DraftTables tables, DraftReads reads) {
                     Objects.requireNonNullElse(edit.before(), Item.EMPTY)
                             .attributes()
                             .keySet()));
-            if (!Objects.equals(edit.before(), edit.after())) {
+            WriteRequest ofSequence = ofAlteredSequence(id, edit);
+            if (ofSequence != null) {
+                writes.add(ofSequence);
+            } else if (!Objects.equals(edit.before(), edit.after())) {
                 writes.add(
                         edit.after() == null
                                 ? new WriteRequest.Delete(id.table(), id.key(), asRead)

@@ -115,8 +115,15 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
         }
     }
 
-    /** An item as all clients see it, and as the draft has it. */
-    record Edit(@Nullable Item before, @Nullable Item after) {}
+    /**
+     * An item as all clients see it, and as the draft has it.
+     *
+     * @param firstDrawn the first number that the draft has drawn from its copy of a sequence, or null
+     */
+    record Edit(
+            @Nullable Item before,
+            @Nullable Item after,
+            @Nullable Long firstDrawn) {}
 
     DraftState with(Slot slot) {
         String origin = slot.originName();
@@ -127,11 +134,15 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
         return new DraftState(tables.minus(table), taken, items);
     }
 
-    DraftState with(ItemId id, @Nullable Item before, @Nullable Item after) {
+    DraftState with(ItemId id, @Nullable Item before, @Nullable Item after, @Nullable Long drawn) {
+        Edit earlier = items.getOrDefault(id, new Edit(before, before, null));
         return new DraftState(
                 tables,
                 taken,
-                items.plus(id, new Edit(items.containsKey(id) ? items.get(id).before() : before, after)));
+                items.plus(
+                        id,
+                        new Edit(
+                                earlier.before(), after, earlier.firstDrawn() == null ? drawn : earlier.firstDrawn())));
     }
 
     /**
@@ -184,7 +195,8 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
             state = state.with(
                     new ItemId(edit.text("table"), PrimaryKey.of(edit.value("name"))),
                     null,
-                    item.isEmpty() ? null : Item.of(item));
+                    item.isEmpty() ? null : Item.of(item),
+                    null);
         }
         return state;
     }

@@ -351,6 +351,12 @@ public final class DraftStore implements ItemStore {
             }
 
             @Override
+            public @Nullable TableDefinition definitionOf(String table) {
+                Slot slot = tables.state().tables().get(table);
+                return slot == null ? shared.definitionOf(table) : slot.definition();
+            }
+
+            @Override
             public void awaitPublished() {
                 shared.awaitPublished();
             }

@@ -13,6 +13,7 @@ import io.partita.planner.model.catalog.ViewSuccessor;
 import io.partita.planner.model.catalog.ViewSuccessor.Mark;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
@@ -20,7 +21,6 @@ import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -225,23 +225,7 @@ public final class ViewSuccession {
 
     /** The views whose text has the name of the table, or of another such view. A stored list of tables is outdated when an inner view is replaced. */
     private List<View> readersOf(String table) {
-        List<View> others = stored();
-        List<View> readers = new ArrayList<>();
-        for (int i = -1; i < readers.size(); i++) {
-            String name = i < 0 ? table : readers.get(i).name();
-            others.stream().filter(view -> mentions(view, name)).forEach(readers::add);
-            others.removeAll(readers);
-        }
-        return readers;
-    }
-
-    private static boolean mentions(View view, String name) {
-        return folded(view.query()).contains(folded(name))
-                || (view.successor() != null && mentions(view.successor().view(), name));
-    }
-
-    private static String folded(String text) {
-        return text.replace("\"", "").toLowerCase(Locale.ROOT);
+        return Dependencies.mayRead(table, stored());
     }
 
     /** A user who may not read the views has none. */

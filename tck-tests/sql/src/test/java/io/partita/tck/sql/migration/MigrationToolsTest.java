@@ -44,7 +44,8 @@ class MigrationToolsTest {
     private static final String SECOND = """
     CREATE TABLE notes (id SERIAL PRIMARY KEY, bid INT REFERENCES bids, body TEXT UNIQUE);
     INSERT INTO notes (bid, body) SELECT id, note FROM bids ORDER BY id;
-    UPDATE bids SET price = price * 100;
+    DO $$ DECLARE r RECORD; BEGIN FOR r IN SELECT id FROM bids LOOP UPDATE bids SET price = price * 100 WHERE id = r.id; END LOOP; END $$;
+    DO $$ BEGIN ALTER TABLE bids ADD note TEXT; EXCEPTION WHEN duplicate_column THEN NULL; END $$;
     ALTER TABLE bids RENAME COLUMN price TO cents;
     ALTER TABLE bids DROP COLUMN note;
     ALTER TABLE bids RENAME TO offers;

@@ -74,6 +74,7 @@ class PostgresqlClientsTest {
                 "catalog.sql",
                 "forms.sql",
                 "defaults.sql",
+                "blocks.sql",
                 "rails.sql"
             })
     void psqlPrintsTheSame(String script) throws Exception {

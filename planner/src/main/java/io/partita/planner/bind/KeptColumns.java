@@ -1,0 +1,111 @@
+package io.partita.planner.bind;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.query.ViewQueryBinder;
+import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.bind.view.following.FollowingViews;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.ColumnDescription;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Lets a view of SQL tables keep the columns of its creation.
+ *
+ * @param columns of the view that the statement defines
+ */
+record KeptColumns(Binding binding, List<ColumnDescription> columns) {
+    /** Returns the text of a query with columns in the place of its stars. It stays as written if that would give other columns. */
+    String listedIn(String text, Statement.CreateView create, String name) {
+        View written = new View(
+                name,
+                NameCase.SENSITIVE,
+                create.columns().stream().map(Identifier::text).toList(),
+                View.markOf(Meaning.EDITION_OF_SQL_TABLES) + text,
+                List.of(),
+                Instant.EPOCH);
+        SqlCatalog catalog = catalogOf(written, create);
+        String listed = FollowingViews.withoutStars(written, catalog);
+        if (listed.equals(written.query())) {
+            return text;
+        }
+        Binding apart = ViewDefinitionBinder.outsideStatements(binding.catalog());
+        try {
+            View view = written.rewritten(listed, List.of(), null);
+            List<ColumnDescription> now = ViewQueryBinder.bind(
+                            name,
+                            ViewBinder.parse(view),
+                            ViewBinder.names(view),
+                            apart.within(view, List.of()).on(catalogOf(view, create)))
+                    .columns();
+            return shapes(now).equals(shapes(columns))
+                    ? listed.substring(
+                            View.markOf(Meaning.EDITION_OF_SQL_TABLES).length())
+                    : text;
+        } catch (QueryException ambiguous) {
+            CallLimit.current().check();
+            return text;
+        }
+    }
+
+    /** Only a temporary view sees the temporary tables. */
+    private SqlCatalog catalogOf(View view, Statement.CreateView create) {
+        return create.isTemporary()
+                ? binding.catalog().qualified(Qualifiers.read(view.query(), Set.of()))
+                : binding.catalog().stored();
+    }
+
+    private static List<String> shapes(List<ColumnDescription> columns) {
+        return columns.stream()
+                .map(column -> column.label() + " " + column.type())
+                .toList();
+    }
+
+    /** Refuses to replace a view by one that does not begin with its columns. The dialect sql does so only if another view reads it. */
+    void requireThoseOf(View replaced, Position position) {
+        SqlCatalog catalog = binding.catalog();
+        if (!binding.has(Meaning.EXACT_NAMES)
+                && catalog.dependencies()
+                        .readers(SchemaObject.view(replaced.name()))
+                        .isEmpty()) {
+            return;
+        }
+        List<Column> former;
+        try {
+            former = catalog.columns(replaced);
+        } catch (QueryException unreadable) {
+            CallLimit.current().check();
+            return;
+        }
+        for (int place = 0; place < former.size(); place++) {
+            Column column = former.get(place);
+            if (place == columns.size() || !isSame(column, columns.get(place))) {
+                throw new QueryException(
+                        QueryErrorCode.DEPENDENT_OBJECTS,
+                        "the new query of the view \"" + replaced.name() + "\" has to keep the column " + column.name()
+                                + " with its place and type; add columns only at the end, or drop the view first",
+                        position);
+            }
+        }
+    }
+
+    private static boolean isSame(Column former, ColumnDescription next) {
+        AttributeType before = former.type().stored();
+        AttributeType after = next.type().stored();
+        return former.name().equals(next.label()) && (before == null || after == null || before == after);
+    }
+}

@@ -1,0 +1,102 @@
+package io.partita.planner.compile;
+
+import io.partita.engine.api.system.StoredNames;
+import io.partita.parser.script.ScriptReader;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.names.NameLength;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Cuts the names of a statement to 63 bytes, as PostgreSQL does. An object that has a longer name stays within reach. */
+final class LongNames {
+    private static final Pattern SUSPECT = Pattern.compile("\\w[\\w$]{63}|\"[^\"]{64}|[^\\p{ASCII}]");
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}\\p{M}_$]*+");
+    private static final Pattern OF_DOCUMENT_TABLE = Pattern.compile("(?i)\\bPARTITION\\s+KEY\\b");
+
+    private LongNames() {}
+
+    /** Returns the text with blanks in the place of what is cut, so that all positions hold. */
+    static String cut(String text, SqlCatalog catalog) {
+        if (!SUSPECT.matcher(text).find() || OF_DOCUMENT_TABLE.matcher(text).find()) {
+            return text;
+        }
+        List<ScriptReader.Piece> names =
+                ScriptReader.tokens(text).filter(LongNames::isName).toList();
+        List<ScriptReader.Piece> tooLong = names.stream()
+                .filter(name -> NameLength.of(unquoted(name)) > NameLength.LIMIT)
+                .toList();
+        if (tooLong.isEmpty()) {
+            return text;
+        }
+        Set<String> written = names.stream().map(name -> lower(unquoted(name))).collect(Collectors.toSet());
+        List<SqlTable> tables = Dependencies.ifPermitted(catalog::tableNames)
+                .flatMap(List::stream)
+                .filter(table -> written.contains(lower(StoredNames.shown(table))))
+                .flatMap(table -> Dependencies.ifPermitted(() -> catalog.hasTable(table) ? catalog.table(table) : null))
+                .toList();
+        if (!tables.stream().allMatch(SqlTable::isSqlTable)) {
+            return text;
+        }
+        List<View> views = catalog.views().values().stream()
+                .filter(view -> written.contains(lower(view.name())))
+                .toList();
+        StringBuilder cut = new StringBuilder(text);
+        for (ScriptReader.Piece name : tooLong) {
+            if (!exists(unquoted(name), tables, views, catalog)) {
+                cut.replace(name.offset(), name.offset() + name.text().length(), padded(name));
+            }
+        }
+        return cut.toString();
+    }
+
+    private static boolean exists(String name, List<SqlTable> tables, List<View> views, SqlCatalog catalog) {
+        Stream<String> ofTables = tables.stream()
+                .flatMap(table -> Stream.of(
+                                Stream.of(StoredNames.shown(table.name())),
+                                table.columns().stream().map(Column::name),
+                                table.rules().constraints().stream().map(TableConstraint::name))
+                        .flatMap(Function.identity()));
+        return ofTables.anyMatch(name::equalsIgnoreCase)
+                || views.stream().anyMatch(view -> lower(view.statement()).contains(lower(name)))
+                || Dependencies.ifPermitted(() -> catalog.sequences().find(name))
+                        .findAny()
+                        .isPresent()
+                || !catalog.dependencies()
+                        .ownersInAnyCase(SchemaObject.index(name))
+                        .isEmpty()
+                || Dependencies.ifPermitted(catalog::tableNames).findAny().isEmpty();
+    }
+
+    private static boolean isName(ScriptReader.Piece token) {
+        String text = token.text();
+        return (text.length() > 2 && text.startsWith("\"") && text.endsWith("\""))
+                || PLAIN.matcher(text).matches();
+    }
+
+    private static String unquoted(ScriptReader.Piece name) {
+        String text = name.text();
+        return text.startsWith("\"") ? text.substring(1, text.length() - 1).replace("\"\"", "\"") : text;
+    }
+
+    private static String padded(ScriptReader.Piece name) {
+        String cut = NameLength.cut(unquoted(name), NameLength.LIMIT);
+        String text = name.text().startsWith("\"") ? TypeName.quoted(cut) : cut;
+        return text + " ".repeat(name.text().length() - text.length());
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+}

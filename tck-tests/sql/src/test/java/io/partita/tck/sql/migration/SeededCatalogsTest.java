@@ -1,0 +1,199 @@
+package io.partita.tck.sql.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.parser.script.ScriptReader;
+import io.partita.tck.fixtures.Level;
+import io.partita.tck.fixtures.PostgreSqlServer;
+import io.partita.tck.fixtures.Seeds;
+import io.partita.tck.sql.estimates.Client;
+import io.partita.tck.sql.golden.ServerHome;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.LongFunction;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In edition 3, a script leaves the rows and the catalog that it leaves in PostgreSQL, and so does a dump of its result. */
+@Tag("postgresql")
+@Timeout(1_800)
+class SeededCatalogsTest {
+    private static final int SEEDS = Integer.getInteger("migration.seeds", Level.pick(3, 60));
+    private static final int ROUNDS = 6;
+    private static final int STEPS = 15;
+    private static final String SETTINGS = "?dialect=postgresql&edition=3";
+    private static final Pattern LENIENT =
+            Pattern.compile("INSERT|UPDATE|SELECT id|CREATE( OR REPLACE)? VIEW|CREATE UNIQUE INDEX IF");
+    private static final List<String> FAILED = List.of("failed");
+
+    @Test
+    void embedded() throws Exception {
+        compare(SEEDS, seed -> newDatabase());
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @ValueSource(strings = {"driver", "server"})
+    void onAServer(String execution) throws Exception {
+        ServerHome home = new ServerHome();
+        try {
+            String url = home.open();
+            compare(1 + SEEDS / 10, seed -> url + SETTINGS + "&execution=" + execution + "&tablePrefix=s" + seed + "_");
+        } finally {
+            home.close();
+        }
+    }
+
+    private static String newDatabase() {
+        return "jdbc:partita:mem:catalog-" + UUID.randomUUID() + SETTINGS;
+    }
+
+    private static void compare(int seeds, LongFunction<String> database) throws Exception {
+        SoftAssertions all = new SoftAssertions();
+        try (PostgreSqlServer server = PostgreSqlServer.start()) {
+            for (long seed : Seeds.several(seeds).toArray()) {
+                String url = database.apply(seed);
+                try (Connection judge = server.connect("");
+                        Connection migrator = DriverManager.getConnection(url)) {
+                    new Run(seed, judge, migrator).migrate(url);
+                } catch (AssertionError difference) {
+                    all.collectAssertionError(difference);
+                }
+            }
+        }
+        all.assertAll();
+    }
+
+    private static final class Run {
+        private final Random random;
+        private final Connection judge;
+        private final Connection migrator;
+        private final StringBuilder history;
+        private String lastMessage = "";
+
+        Run(long seed, Connection judge, Connection migrator) {
+            this.random = new Random(seed);
+            this.judge = judge;
+            this.migrator = migrator;
+            this.history = new StringBuilder("seed " + seed + ": ");
+        }
+
+        void migrate(String url) throws SQLException {
+            result(judge, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+            CatalogScript.SCHEMA.forEach(sql -> agree(migrator, sql));
+            CatalogScript script = new CatalogScript(random);
+            for (int round = 0; round < ROUNDS; round++) {
+                if (random.nextBoolean()) {
+                    inTransaction(script);
+                } else {
+                    for (int step = 0; step < STEPS; step++) {
+                        noted(script.next());
+                    }
+                }
+                survey(migrator);
+            }
+            try (Client source = new Client(url);
+                    Client copy = new Client(newDatabase())) {
+                // The shell loads a dump with these settings.
+                Connection loader = copy.statement().getConnection();
+                choose(loader, "2", "sql");
+                for (ScriptReader.Piece statement :
+                        ScriptReader.statements(source.dump()).toList()) {
+                    assertThat(result(loader, statement.text()))
+                            .as(() -> history + "\nthen the dump's " + statement.text() + " " + lastMessage)
+                            .isNotEqualTo(FAILED);
+                }
+                choose(loader, "3", "postgresql");
+                history.append("and a dump; ");
+                survey(loader);
+            }
+        }
+
+        private static void choose(Connection client, String edition, String dialect) throws SQLException {
+            client.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.EDITION, edition);
+            client.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, dialect);
+        }
+
+        private void inTransaction(CatalogScript script) {
+            noted("BEGIN");
+            for (int step = 0; step < STEPS; step++) {
+                agree(migrator, "SAVEPOINT attempt");
+                if (!noted(script.next())) {
+                    agree(migrator, "ROLLBACK TO attempt");
+                }
+                agree(migrator, "RELEASE attempt");
+            }
+            noted(random.nextInt(5) == 0 ? "ROLLBACK" : "COMMIT");
+        }
+
+        private void survey(Connection client) {
+            CatalogScript.CATALOG.forEach(sql -> agree(client, sql));
+            for (String name :
+                    result(judge, "SELECT relname " + CatalogScript.RELATIONS + " AND relkind IN ('r', 'v')")) {
+                agree(
+                        client,
+                        "SELECT * FROM \"" + name.substring("relname=".length()).strip() + '"');
+            }
+        }
+
+        private boolean noted(String sql) {
+            boolean isDone = agree(migrator, sql);
+            history.append(isDone ? sql + "; " : "");
+            return isDone;
+        }
+
+        private boolean agree(Connection client, String sql) {
+            List<String> expected = result(judge, sql);
+            String ofJudge = lastMessage;
+            if (ofJudge.contains("does not exist") && LENIENT.matcher(sql).lookingAt()) {
+                // A query finds a name in any case, and IF NOT EXISTS does not look at the columns of an index that
+                // exists.
+                return false;
+            }
+            List<String> actual = result(client, sql);
+            assertThat(actual)
+                    .as(() -> history + "\nthen " + sql + " " + ofJudge + lastMessage)
+                    .containsExactlyInAnyOrderElementsOf(expected);
+            return !expected.equals(FAILED);
+        }
+
+        /** The rows with their labels. A statement may have several faults, so any of the user's counts as the same. */
+        private List<String> result(Connection client, String sql) {
+            lastMessage = "";
+            List<String> lines = new ArrayList<>();
+            try (Statement statement = client.createStatement()) {
+                if (!statement.execute(sql)) {
+                    return List.of("done");
+                }
+                ResultSet rows = statement.getResultSet();
+                while (rows.next()) {
+                    StringBuilder line = new StringBuilder();
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        line.append(rows.getMetaData().getColumnLabel(column) + "=" + rows.getString(column) + " ");
+                    }
+                    lines.add(line.toString());
+                }
+                return lines;
+            } catch (SQLException failure) {
+                lastMessage = failure.getMessage();
+                return failure.getSQLState().matches("(0A|22|23|2B|42|55)...")
+                        ? FAILED
+                        : List.of(failure.getSQLState());
+            }
+        }
+    }
+}
