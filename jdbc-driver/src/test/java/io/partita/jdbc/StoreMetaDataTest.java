@@ -189,6 +189,8 @@ class StoreMetaDataTest {
             arguments.add(
                     switch (parameter.name() + " " + parameter.type()) {
                         case "path STRING" -> "'$'";
+                        case "place INTEGER" -> "0";
+                        case "algorithm STRING" -> "'md5'";
                         case "type STRING" -> "'N'";
                         case "part STRING" -> "'year'";
                         default -> argument(parameter.type());

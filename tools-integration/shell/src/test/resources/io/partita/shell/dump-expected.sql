@@ -59,7 +59,7 @@ CREATE TABLE events (
     half INT GENERATED ALWAYS AS (POSTGRESQL(id / 2)) STORED
 ) WITH (columns = 'closed', constraints = 'always', primary_key = 'none');
 
-ALTER SEQUENCE events_second_seq OWNED BY events.id;
+ALTER SEQUENCE events_second_seq OWNED BY events.second;
 
 CREATE TABLE people (
     id INT NOT NULL AUTO_INCREMENT,
@@ -94,7 +94,7 @@ CREATE TABLE teams (
     CONSTRAINT old_pkey PRIMARY KEY (id)
 );
 
-ALTER SEQUENCE down OWNED BY teams.id;
+ALTER SEQUENCE down OWNED BY teams.n;
 
 ALTER TABLE teams ALTER COLUMN loose DROP DEFAULT;
 

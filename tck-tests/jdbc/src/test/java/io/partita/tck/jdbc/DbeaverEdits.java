@@ -22,7 +22,7 @@ final class DbeaverEdits extends Section {
             "{'id': 1, 'name': 'Ann', 'address': {'name': 'home', 'tags': <<'x'>>, 'seal': X'01'}, 'roles': <<'dev'>>, 'info': {'k': <<1>>}, 'code': 200, 'photo': X'0102'}";
 
     private void create(String columns, String... items) throws SQLException {
-        update("DROP TABLE IF EXISTS grid");
+        update("DROP TABLE IF EXISTS grid CASCADE");
         update("CREATE TABLE grid (" + columns + ") WITH (columns = 'open')");
         for (String item : items) {
             update("INSERT INTO grid VALUE " + item);
