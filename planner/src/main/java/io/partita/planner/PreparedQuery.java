@@ -1,6 +1,7 @@
 package io.partita.planner;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -405,7 +406,8 @@ public final class PreparedQuery {
         } catch (QueryException failure) {
             boolean mayBeOfPlan = failure.isDenial()
                     || failure.code() == QueryErrorCode.SCAN_REFUSED
-                    || failure.code() == QueryErrorCode.TYPE_MISMATCH;
+                    || failure.code() == QueryErrorCode.TYPE_MISMATCH
+                    || (failure.getCause() instanceof StoreException ofKey && ofKey.code() == ErrorCode.VALIDATION);
             if (!mayBeOfPlan || execution.effects() != effects) {
                 throw failure;
             } else if (failure.code() == QueryErrorCode.SCAN_REFUSED

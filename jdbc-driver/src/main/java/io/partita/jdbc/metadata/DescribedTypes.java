@@ -13,6 +13,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
@@ -102,6 +103,12 @@ public final class DescribedTypes {
 
     /** The type of a column of a result. */
     public JdbcType of(ColumnDescription column) {
+        SqlType element = column.form().element();
+        if ((element == null ? column.form() : column.form().ofElement()).equals(ValueForm.UUID)
+                && column.attribute() == null
+                && Meaning.COMPUTED_UUIDS.holdsIn(mapping.dialect(), mapping.edition())) {
+            return JdbcType.of(column.type(), mapping, DeclaredType.of(element == null ? "UUID" : "UUID[]"), false);
+        }
         return of(
                 column.attribute() == null ? column.type() : column.certainType(),
                 column.attribute(),

@@ -1,5 +1,6 @@
 package io.partita.planner.compile;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.scope.Databases;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
@@ -28,6 +29,7 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.optimize.algebra.RelationPlanner;
+import io.partita.planner.optimize.estimate.Decision;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.RowBounds;
 import io.partita.planner.optimize.path.SearchPlanner;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One statement on its way from text to plan. */
@@ -156,12 +159,16 @@ final class Compilation {
             Plan plan = new Compilation(text, catalog, options)
                     .compile(literals, times, taken, estimator)
                     .plan();
-            if (lifted == null) {
-                return new PlanVariants.Replanned(plan, values -> true, estimator.questions());
+            if (lifted != null && !lifted.slots().equals(slots)) {
+                return null;
             }
-            return lifted.slots().equals(slots)
-                    ? new PlanVariants.Replanned(plan, lifted.condition(), estimator.questions())
-                    : null;
+            Predicate<List<@Nullable AttributeValue>> ofLiterals = lifted == null ? values -> true : lifted.condition();
+            List<Decision> decisions = estimator.decisions();
+            return new PlanVariants.Replanned(
+                    plan,
+                    arguments -> ofLiterals.test(arguments.values())
+                            && decisions.stream().allMatch(each -> each.suits(arguments)),
+                    estimator.questions());
         }
     }
 
@@ -188,10 +195,7 @@ final class Compilation {
                 binding.definitions(),
                 estimator.dependsOnBasis() && options.dialect().isSql()
                         ? new PlanVariants(
-                                catalog,
-                                estimator.weighedTables(),
-                                plan,
-                                new Recompilation(catalog, options, times, taken, slots))
+                                catalog, estimator, plan, new Recompilation(catalog, options, times, taken, slots))
                         : null);
     }
 

@@ -1,6 +1,5 @@
 package io.partita.planner.compile;
 
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The plans of one statement, each for the values and statistics that it suits. A plan suits an execution if the counts in the samples on which it
- * rests are about the same for the new values. So a rare and a common value get different plans, and all rare ones share one. Safe to share between threads.
+ * rests are about the same for the new values, and these choose the same branches of its conditions. So a rare and a common value get different plans, and all rare ones share one. Safe to share between threads.
  */
 public final class PlanVariants {
     private static final int MOST_PLANS = 24;
@@ -49,6 +48,7 @@ public final class PlanVariants {
 
     private final SqlCatalog catalog;
     private final List<SqlTable> tables;
+    private final boolean hasBranches;
     private final Plan general;
     private final Replanning replanning;
 
@@ -66,11 +66,10 @@ public final class PlanVariants {
     }
 
     /** @param takes whether the plan is right for the values of all slots */
-    record Replanned(Plan plan, Predicate<List<@Nullable AttributeValue>> takes, List<SampleQuestion> questions) {}
+    record Replanned(Plan plan, Predicate<Arguments> takes, List<SampleQuestion> questions) {}
 
     /** @param answers by the place of a question in its generation */
-    private record PlanVariant(
-            Plan plan, Predicate<List<@Nullable AttributeValue>> takes, Map<Integer, Double> answers) {
+    private record PlanVariant(Plan plan, Predicate<Arguments> takes, Map<Integer, Double> answers) {
         double distance(double[] now) {
             double most = 1;
             for (Map.Entry<Integer, Double> then : answers.entrySet()) {
@@ -85,9 +84,10 @@ public final class PlanVariants {
     private record Generation(
             Map<String, SampledRows> samples, List<SampleQuestion> questions, List<PlanVariant> plans) {}
 
-    PlanVariants(SqlCatalog catalog, List<SqlTable> tables, Plan general, Replanning replanning) {
+    PlanVariants(SqlCatalog catalog, Estimator estimator, Plan general, Replanning replanning) {
         this.catalog = catalog;
-        this.tables = tables;
+        this.tables = estimator.weighedTables();
+        this.hasBranches = estimator.hasBranches();
         this.general = general;
         this.replanning = replanning;
     }
@@ -103,14 +103,14 @@ public final class PlanVariants {
         }
         Latitude latitude = isStrong && catalog.hasLaggingIndexes() ? Latitude.CURRENT_ROWS : Latitude.FREE;
         Map<String, SampledRows> samples = samples();
-        return samples.isEmpty() && latitude == Latitude.FREE
+        return samples.isEmpty() && latitude == Latitude.FREE && !hasBranches
                 ? general
-                : choose(text, new Estimator.Basis(latitude, samples, arguments.unnoticed()));
+                : choose(text, new Estimator.Basis(latitude, samples, arguments));
     }
 
     /** The plan that needs the fewest permissions. */
     public Plan plain(String text, Arguments arguments) {
-        return choose(text, new Estimator.Basis(Latitude.PLAIN, Map.of(), arguments.unnoticed()));
+        return choose(text, new Estimator.Basis(Latitude.PLAIN, Map.of(), arguments));
     }
 
     /** From now on, all executions get the plain plan. */
@@ -161,7 +161,7 @@ public final class PlanVariants {
         double least = generation.plans().size() < MOST_PLANS ? TOLERANCE : WIDE_TOLERANCE;
         for (PlanVariant variant : generation.plans()) {
             double distance = variant.distance(answers);
-            if (distance <= least && variant.takes().test(basis.arguments().values())) {
+            if (distance <= least && variant.takes().test(basis.arguments())) {
                 least = distance;
                 nearest = variant.plan();
             }
@@ -198,6 +198,7 @@ public final class PlanVariants {
 
     private static double[] answers(List<SampleQuestion> questions, Estimator.Basis basis) {
         Map<String, Map<Scalar, BitSet>> found = new HashMap<>();
+        Arguments arguments = basis.arguments().unnoticed();
         double[] answers = new double[questions.size()];
         for (int place = 0; place < answers.length; place++) {
             SampleQuestion question = questions.get(place);
@@ -207,8 +208,7 @@ public final class PlanVariants {
             for (Scalar condition : question.searched()) {
                 rows.and(ofTable.computeIfAbsent(
                         condition,
-                        absent -> Objects.requireNonNullElseGet(
-                                sample.search(condition, basis.arguments()), sample::all)));
+                        absent -> Objects.requireNonNullElseGet(sample.search(condition, arguments), sample::all)));
             }
             answers[place] = rows.cardinality() + Math.max(SLACK_SAMPLED, SLACK_ROWS / sample.weight());
         }

@@ -73,7 +73,7 @@ final class ColumnAlterations {
     Slot declare(ColumnDeclaration column) {
         checkFree(column.name());
         Slot former = dropped.remove(column.name().text());
-        Slot slot = new Slot(binder.bind(column), former == null ? null : former.origin);
+        Slot slot = new Slot(binder.bind(column, draft.before != null), former == null ? null : former.origin);
         draft.columns.add(slot);
         column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
         ResolvedType type = resolved(column.type());

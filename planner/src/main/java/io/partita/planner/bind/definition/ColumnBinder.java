@@ -25,7 +25,9 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
@@ -59,6 +61,11 @@ final class ColumnBinder {
 
     /** The column without its identity, which needs a sequence. */
     ColumnDefinition bind(ColumnDeclaration column) {
+        return bind(column, true);
+    }
+
+    /** @param fillsRows whether rows that exist get its default */
+    ColumnDefinition bind(ColumnDeclaration column, boolean fillsRows) {
         ResolvedType type = ResolvedType.of(column.type(), binding);
         Domain domain = type.user() instanceof Domain own ? own : null;
         ColumnDefinition definition = new ColumnDefinition(
@@ -71,7 +78,7 @@ final class ColumnBinder {
                 domain == null ? null : defaultOf(domain),
                 column.comment().filter(text -> !text.isEmpty()).orElse(null));
         return column.defaultValue()
-                .map(value -> withDefault(definition, value))
+                .map(value -> withDefault(definition, value, fillsRows))
                 .orElse(definition);
     }
 
@@ -135,6 +142,10 @@ final class ColumnBinder {
 
     /** The column with a default, which is tried now so that no INSERT fails of it. */
     ColumnDefinition withDefault(ColumnDefinition column, Expression value) {
+        return withDefault(column, value, false);
+    }
+
+    private ColumnDefinition withDefault(ColumnDefinition column, Expression value, boolean fillsRows) {
         String text = TypesInRules.withoutUserTypes(
                 StatementFormatter.formatOperand(new StoredExpressions(binding, null).stored(value)),
                 binding,
@@ -143,7 +154,22 @@ final class ColumnBinder {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }
         ColumnDefinition changed = column.withDefault(new ColumnDefault.Value(text));
-        tryDefault(changed, value(value), value.position());
+        try {
+            tryDefault(changed, value(value), value.position());
+        } catch (QueryException unfit) {
+            // Schemas for PostgreSQL have defaults beyond the size of their column, which no INSERT uses.
+            if (fillsRows
+                    || binding.options().dialect() != SessionOptions.Dialect.POSTGRESQL
+                    || (unfit.code() != QueryErrorCode.VALUE_TOO_LARGE
+                            && unfit.code() != QueryErrorCode.NUMBER_OUT_OF_RANGE)) {
+                throw unfit;
+            }
+            binding.warnings()
+                    .add(new Execution.Warning(
+                            Execution.Warning.OTHER_TYPE,
+                            "the DEFAULT does not fit column \"" + column.name()
+                                    + "\", so an INSERT that needs it fails; widen the column, or change its DEFAULT"));
+        }
         return changed;
     }
 

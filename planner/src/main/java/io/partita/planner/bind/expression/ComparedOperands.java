@@ -11,12 +11,14 @@ import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +75,9 @@ public final class ComparedOperands {
         for (Scalar operand : operands) {
             ColumnDescription column = query.columns().get(values.size());
             TypedText own = expressions.typedText(operand);
-            TypedText other = expressions.typedText(column.table(), column.attribute());
+            TypedText other = operand.isConstant() && column.form().equals(ValueForm.UUID)
+                    ? TypedText.UUID
+                    : expressions.typedText(column.table(), column.attribute());
             values.add(own == null && other != null ? expressions.dialect().spelt(other, operand) : operand);
             columns.add(
                     own == null || own == other
@@ -181,11 +185,22 @@ public final class ComparedOperands {
     private Scalar spelt(Scalar value, Side side, Side other) {
         boolean isBesideCast = value.isConstant() && types.origin(other.scalar()) == ValueOrigin.CHAR_CAST;
         TypedText text = isBesideCast ? TypedText.CHAR : expressions.typedText(other.scalar());
+        if (text == null && value.isConstant() && isComputedUuid(other.scalar())) {
+            return expressions.binding().has(Meaning.COMPUTED_UUIDS)
+                    ? expressions.dialect().spelt(TypedText.UUID, side.written(), value)
+                    : expressions.dialect().spelt(TypedText.UUID, value);
+        }
         return text == null
                         || text == expressions.typedText(side.scalar())
                         || expressions.keyType(side.scalar()) != null
                 ? value
                 : expressions.dialect().spelt(text, side.written(), value);
+    }
+
+    private boolean isComputedUuid(Scalar value) {
+        ValueForm form = types.forms().of(Coercion.ELEMENTS.strip(value));
+        return (Spread.isSpread(value) ? form.ofElement() : form).equals(ValueForm.UUID)
+                && types.areOfSqlTables(List.of(value));
     }
 
     private Side side(Expression written, Scalar scalar) {

@@ -206,9 +206,14 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         return element == null || element == SqlType.ANY || element == SqlType.JSON ? array : folded(rule.of(array));
     }
 
+    /** Whether a cast to UUID refuses other text. */
+    boolean checksUuid(Scalar value) {
+        return binding.has(Meaning.STRICT_TYPES) || has(Meaning.MATCHED_TYPES, value);
+    }
+
     /** Prepares a scalar for its conversion to a UUID. */
     Scalar uuid(Expression written, Scalar value) {
-        if (!binding.has(Meaning.STRICT_TYPES) && !has(Meaning.MATCHED_TYPES, value)) {
+        if (!checksUuid(value)) {
             return value;
         }
         try {

@@ -24,6 +24,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -591,10 +592,16 @@ public final class ExpressionBinder {
         operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
-        Scalar converted = new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
+        Scalar.Call converted =
+                new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
         return typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))
-                : converted;
+                : typedText(cast.type().name()) == TypedText.UUID
+                                && !cast.lenient()
+                                && dialect().checksUuid(bound)
+                        ? new Scalar.Call(
+                                new IdleCast(SqlType.STRING, ValueForm.UUID), List.of(types.orIdle(converted)))
+                        : types.orIdle(converted);
     }
 
     private Scalar castOperand(Expression.Cast cast, SqlType type) {

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.DomainCheck;
 import io.partita.planner.model.expression.EnumFunction;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
@@ -107,6 +108,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ValueForm.DOUBLE;
         } else if (function instanceof DecimalOperator) {
             return ValueForm.decimal(number(call, call.operands().size() - 1));
+        } else if (function instanceof IdleCast cast) {
+            return cast.form();
         } else if (function instanceof RunningSum sum) {
             return sum.form();
         } else if (function instanceof StageValue stage) {
@@ -168,15 +171,28 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                                         ? number(call, 3)
                                         : operand.apply(0).scale())
                         : ofCast(call);
-            case "CASE", "COALESCE", "GREATEST", "LEAST" ->
-                CommonType.resultPlaces(function, call.operands().size()).stream()
-                        .filter(place -> !(call.operands().get(place) instanceof Scalar.Constant constant)
-                                || Truth.isKnown(constant.value()))
-                        .map(operand::apply)
-                        .reduce(ValueForm::beside)
-                        .orElse(ValueForm.NONE);
+            case "CASE", "COALESCE", "GREATEST", "LEAST" -> ofChoice(call, operand);
+            case "GEN_RANDOM_UUID" -> ValueForm.UUID;
             default -> ValueForm.of(types.of(call));
         };
+    }
+
+    /** A literal or a parameter beside a UUID is one too. */
+    private static ValueForm ofChoice(Scalar.Call call, IntFunction<ValueForm> operand) {
+        List<Integer> known = CommonType.resultPlaces(
+                        call.function(), call.operands().size())
+                .stream()
+                .filter(place -> !(call.operands().get(place) instanceof Scalar.Constant constant)
+                        || Truth.isKnown(constant.value()))
+                .toList();
+        List<ValueForm> forms = known.stream().map(operand::apply).toList();
+        boolean isUuid = forms.contains(ValueForm.UUID)
+                && IntStream.range(0, forms.size())
+                        .allMatch(i -> forms.get(i).equals(ValueForm.UUID)
+                                || call.operands().get(known.get(i)).isConstant());
+        return isUuid
+                ? ValueForm.UUID
+                : forms.stream().reduce(ValueForm::beside).orElse(ValueForm.NONE);
     }
 
     /** The third operand of a cast to a number names a narrower type. */

@@ -6,6 +6,7 @@ import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.DocumentOrder;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -139,6 +140,20 @@ public final class ScalarTypes {
     /** Prepares a scalar for a cast or an assignment to a type: a JSON string gets its quotes where they count. */
     public Scalar asTextOfJson(Scalar value, SqlType target) {
         return describe("", value).isQuotedFor(target) ? JsonCoercion.TEXT.of(value) : value;
+    }
+
+    /** An {@link IdleCast} in the place of a cast that changes no value. A column of a document table may hold any type. */
+    Scalar orIdle(Scalar.Call cast) {
+        Scalar operand = cast.operands().get(0);
+        while (operand instanceof Scalar.Call call && call.function() instanceof TypedInput) {
+            operand = call.operands().get(0);
+        }
+        SqlType from = !(SourceName.strip(operand) instanceof Scalar.Call) && areOfSqlTables(List.of(operand))
+                ? of(operand)
+                : IdleCast.is(operand) || certain(operand) == SqlType.STRING ? certain(operand) : SqlType.ANY;
+        return cast.operands().size() == 2 && !operand.isConstant() && IdleCast.keeps(from, of(cast))
+                ? new Scalar.Call(new IdleCast(of(cast), forms().of(cast)), List.of(operand))
+                : cast;
     }
 
     private SqlType of(Scalar.Call call) {

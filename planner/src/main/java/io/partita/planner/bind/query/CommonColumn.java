@@ -9,12 +9,14 @@ import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.bind.expression.MatchedTypes;
 import io.partita.planner.bind.expression.StrictTypes;
+import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.expression.TypedNumbers;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -96,6 +98,7 @@ final class CommonColumn {
                 .withForm(typed.stream()
                         .map(ColumnDescription::certainForm)
                         .reduce(ValueForm::beside)
+                        .filter(form -> texts.isEmpty() || !form.equals(ValueForm.UUID))
                         .orElse(ValueForm.NONE))
                 .withOrigin(
                         isMixed
@@ -124,6 +127,9 @@ final class CommonColumn {
     /** The value of a branch in the type of the column. A number is not rounded. */
     static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
         SqlType type = common.type();
+        if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
+            return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);
+        }
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
             return binding.has(Meaning.TYPED_NUMBERS)
                     ? TypedNumbers.inCommon(value, branch.column().certainForm(), common.form())

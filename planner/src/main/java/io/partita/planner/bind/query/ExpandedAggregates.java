@@ -20,22 +20,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rewrites {@code SELECT UNNEST(ARRAY_AGG(x))} as two queries, because the groups have to exist before the function makes rows of them. */
+/** Rewrites {@code SELECT UNNEST(ARRAY_AGG(x))} as two queries, because the groups have to exist before the function makes rows of them. That also holds for a series of a key of the groups. */
 record ExpandedAggregates(Binding binding) {
     static boolean areIn(Select select) {
         return select.items().stream().allMatch(Output.class::isInstance)
-                && select.items().stream().anyMatch(item -> expands(((Output) item).expression()));
+                && select.items().stream().anyMatch(item -> expands((Output) item, select));
     }
 
-    private static boolean expands(Expression item) {
-        return item instanceof FunctionCall call
-                && GeneratedSeries.makesRows(call.name().text())
-                && call.arguments().size() == 1
+    private static boolean expands(Output item, Select select) {
+        return item.expression() instanceof FunctionCall call
+                && makesRows(call)
                 && call.equals(FunctionCall.of(call.name(), call.arguments(), call.position()))
-                && Operands.anyMatch(
-                        call.arguments().get(0),
-                        part -> part instanceof FunctionCall inner
-                                && AggregateNames.find(inner.name().text()) != null);
+                && (Operands.anyMatch(call, ExpandedAggregates::isAggregate)
+                        || (!select.groupBy().isEmpty()
+                                && select.groupBy().stream()
+                                        .allMatch(each -> each instanceof Query.GroupKeys keys
+                                                && keys.keys().stream().noneMatch(key -> mayName(key, item, select)))));
+    }
+
+    private static boolean makesRows(Expression part) {
+        return part instanceof FunctionCall call
+                && GeneratedSeries.makesRows(call.name().text());
+    }
+
+    private static boolean isAggregate(Expression part) {
+        return part instanceof FunctionCall call
+                && call.over().isEmpty()
+                && AggregateNames.find(call.name().text()) != null;
+    }
+
+    /** Whether a key of GROUP BY may be an item that makes rows. Those are then made first. */
+    private static boolean mayName(Expression key, Output item, Select select) {
+        if (key instanceof Expression.NumberLiteral number) {
+            return select.items()
+                    .get(OrderBinder.ordinal(number, select.items().size(), "GROUP BY"))
+                    .equals(item);
+        }
+        return Operands.anyMatch(key, ExpandedAggregates::makesRows)
+                || (key instanceof PathExpression path
+                        && item.alias()
+                                .filter(alias -> FromSource.matches(alias, path.root()))
+                                .isPresent());
     }
 
     /** The outer SELECT, which has the same columns. */
@@ -46,15 +71,17 @@ record ExpandedAggregates(Binding binding) {
         List<SelectItem> outer = new ArrayList<>();
         for (SelectItem item : select.items()) {
             Output output = (Output) item;
-            Identifier name = new Identifier("item " + names.size(), true, at);
-            names.add(name);
-            Expression value = new PathExpression(name, List.of(), at);
-            if (output.expression() instanceof FunctionCall call && expands(call)) {
-                inner.add(new Output(call.arguments().get(0), Optional.empty(), at));
-                value = FunctionCall.of(call.name(), List.of(value), call.position());
-            } else {
-                inner.add(output);
-            }
+            Expression value = output.expression() instanceof FunctionCall call && expands(output, select)
+                    ? FunctionCall.of(
+                            call.name(),
+                            call.arguments().stream()
+                                    .map(each -> each instanceof Expression.StringLiteral
+                                                    || each instanceof Expression.Parameter
+                                            ? each
+                                            : column(new Output(each, Optional.empty(), at), inner, names))
+                                    .toList(),
+                            call.position())
+                    : column(output, inner, names);
             outer.add(new Output(value, Optional.of(label(output)), output.position()));
         }
         Select groups = new Select(
@@ -84,6 +111,14 @@ record ExpandedAggregates(Binding binding) {
                 List.of(),
                 Optional.empty(),
                 at);
+    }
+
+    /** Adds an item to the inner SELECT, and returns its name in the outer one. */
+    private static Expression column(Output item, List<SelectItem> inner, List<Identifier> names) {
+        Identifier name = new Identifier("item " + names.size(), true, item.position());
+        inner.add(item);
+        names.add(name);
+        return new PathExpression(name, List.of(), item.position());
     }
 
     private Identifier label(Output output) {

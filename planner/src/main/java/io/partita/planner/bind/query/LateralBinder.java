@@ -337,7 +337,7 @@ final class LateralBinder {
                         "a series of dates needs a step, such as INTERVAL '1 day'", call.position());
             }
             written.subList(0, 2).forEach(end -> binding.parameters().expect(end, SqlType.TIMESTAMP, null));
-            SqlType ends = CommonType.of(types.of(operands.get(0)), types.of(operands.get(1)));
+            SqlType ends = typeOfEnds(written, operands.subList(0, 2), types);
             if (ends == SqlType.DATE && binding.has(Meaning.POSTGRESQL_TIMES)) {
                 ends = SqlType.TIMESTAMPTZ;
                 operands.subList(0, 2).replaceAll(day -> Conversions.castOf(day, SqlType.TIMESTAMPTZ));
@@ -357,5 +357,20 @@ final class LateralBinder {
                         : types.of(operand) == SqlType.INTEGER || types.of(operand) == SqlType.BIGINT);
         return new ElementSource(
                 new Scalar.Call(GeneratedSeries.NUMBERS, operands), isWhole ? SqlType.BIGINT : SqlType.NUMBER);
+    }
+
+    /** The type of the two ends of a series of times. An end without a type or a zone becomes an instant beside one. */
+    private SqlType typeOfEnds(List<Expression> written, List<Scalar> ends, ScalarTypes types) {
+        for (int end = 0; end < 2; end++) {
+            SqlType own = types.of(ends.get(end));
+            boolean isOpen = written.get(end) instanceof Expression.StringLiteral
+                    || written.get(end) instanceof Expression.Parameter;
+            SqlType other = types.of(ends.get(1 - end));
+            if ((other == SqlType.TIMESTAMPTZ && (isOpen || own == SqlType.DATE || own == SqlType.LOCAL_TIMESTAMP))
+                    || (other == SqlType.DATE && isOpen && binding.has(Meaning.POSTGRESQL_TIMES))) {
+                ends.set(end, Conversions.castOf(ends.get(end), SqlType.TIMESTAMPTZ));
+            }
+        }
+        return CommonType.of(types.of(ends.get(0)), types.of(ends.get(1)));
     }
 }

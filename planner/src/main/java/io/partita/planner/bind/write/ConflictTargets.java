@@ -20,6 +20,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.StatementNames;
@@ -147,7 +148,7 @@ final class ConflictTargets {
                 call.operands().stream().map(ConflictTargets::withoutTextCasts).toList();
         boolean isTextCast = call.function() == ScalarFunctions.CAST
                 && operands.get(1).equals(new Scalar.Constant(AttributeValue.of(SqlType.STRING.name())));
-        return isTextCast ? operands.get(0) : new Scalar.Call(call.function(), operands);
+        return isTextCast || IdleCast.is(call) ? operands.get(0) : new Scalar.Call(call.function(), operands);
     }
 
     /** The primary key enforces a constraint that has no guards. */

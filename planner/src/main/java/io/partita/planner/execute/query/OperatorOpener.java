@@ -154,7 +154,9 @@ final class OperatorOpener {
             return sorted(sort, demand);
         } else if (node instanceof RowNode.Limit limit) {
             Bounds bounds = Bounds.of(limit, context.arguments());
-            return new LimitedCursor(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
+            return bounds.kept() == 0
+                    ? Cursor.empty()
+                    : new LimitedCursor(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
         } else if (node instanceof RowNode.Constants constants) {
             return ListedTuples.of(constants.rows(), context.arguments());
         } else if (node instanceof RowNode.Changes changes) {

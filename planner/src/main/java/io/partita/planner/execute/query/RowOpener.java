@@ -55,7 +55,9 @@ public final class RowOpener {
             return attributes(all, demand);
         } else if (node instanceof RowNode.Limit limit) {
             Bounds bounds = Bounds.of(limit, context.arguments());
-            return new LimitedRows(rows(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
+            return bounds.kept() == 0
+                    ? new ListedRows(columns, List.of())
+                    : new LimitedRows(rows(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
         } else if (node instanceof RowNode.Count count) {
             long found = TableReader.count(count.access(), context, demand);
             return new ListedRows(columns, List.of(List.of(AttributeValue.of(found))));

@@ -28,6 +28,11 @@ public enum DecimalOperator implements ScalarFunction {
     DEVIATION;
 
     @Override
+    public boolean isStrict(int place) {
+        return true;
+    }
+
+    @Override
     public String symbol() {
         return "DECIMAL_" + name();
     }

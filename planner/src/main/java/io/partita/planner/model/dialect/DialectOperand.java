@@ -45,6 +45,11 @@ public enum DialectOperand implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

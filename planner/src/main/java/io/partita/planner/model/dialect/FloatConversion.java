@@ -107,6 +107,11 @@ public enum FloatConversion implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

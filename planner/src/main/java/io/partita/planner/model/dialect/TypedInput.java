@@ -159,6 +159,11 @@ public enum TypedInput implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return "READ_" + name();
     }

@@ -32,6 +32,16 @@ public enum ArrayOperator implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
+    public boolean canFail() {
+        return this != FLATTEN && this != OF_ROWS;
+    }
+
+    @Override
     public String symbol() {
         return "ARRAY_" + name();
     }

@@ -60,6 +60,11 @@ public enum Coercion implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

@@ -167,6 +167,11 @@ public enum DialectFunction implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

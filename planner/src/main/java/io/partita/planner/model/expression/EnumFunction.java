@@ -44,6 +44,16 @@ public record EnumFunction(Kind kind, EnumType type, SqlType resultType) impleme
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return true;
+    }
+
+    @Override
+    public boolean canFail() {
+        return kind == Kind.CAST || kind == Kind.LABEL;
+    }
+
+    @Override
     public String symbol() {
         return type.name() + "_" + kind.name().toLowerCase(Locale.ROOT);
     }

@@ -27,6 +27,11 @@ public enum FoldedCase implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return "fold";
     }

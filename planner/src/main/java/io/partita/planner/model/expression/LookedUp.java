@@ -17,7 +17,7 @@ public enum LookedUp implements ScalarFunction {
     VALUE;
 
     /** The value of a subquery that reads nothing of the queries around it. Only keys have it, because the thread of the statement fills those in. */
-    public record OfSubquery(int number) implements ScalarFunction {
+    public record OfSubquery(int number, SubqueryFunction.Form form) implements ScalarFunction {
         @Override
         public String symbol() {
             return "(subquery " + number + ")";
@@ -29,7 +29,8 @@ public enum LookedUp implements ScalarFunction {
                 throw new QueryException(
                         QueryErrorCode.INVALID_VALUE, "a subquery has a value only when the statement is executed");
             }
-            return arguments.subqueries().find(number, new Tuple()).only();
+            Subqueries.Found found = arguments.subqueries().find(number, new Tuple());
+            return form == SubqueryFunction.Form.ROWS ? found.all() : found.only();
         }
     }
 
@@ -65,11 +66,12 @@ public enum LookedUp implements ScalarFunction {
                 || call.operands().size() > 3) {
             return conjunct;
         } else if (call.function() == ScalarFunctions.IN) {
-            return call.operands().size() == 2
-                            && call.operands().get(1) instanceof Scalar.Argument values
-                            && values.slot() < 0
-                    ? ScalarFunctions.EQUAL.of(call.operands().get(0), of(values.slot()))
-                    : conjunct;
+            if (call.operands().size() == 2
+                    && call.operands().get(1) instanceof Scalar.Argument values
+                    && values.slot() < 0) {
+                return ScalarFunctions.EQUAL.of(call.operands().get(0), of(values.slot()));
+            }
+            return SubqueryFunction.isIn(call) ? constant(call) : conjunct;
         }
         Scalar.Call comparison = mirrored(call.function()) != null || call.function() == ScalarFunctions.BETWEEN
                 ? (Scalar.Call) constant(call)
@@ -112,9 +114,9 @@ public enum LookedUp implements ScalarFunction {
         if (!(scalar instanceof Scalar.Call call)) {
             return scalar instanceof Scalar.Outer outer ? of(outer.slot()) : scalar;
         } else if (call.function() instanceof SubqueryFunction subquery
-                && subquery.form() == SubqueryFunction.Form.VALUE
+                && (subquery.form() == SubqueryFunction.Form.VALUE || subquery.form() == SubqueryFunction.Form.ROWS)
                 && call.operands().isEmpty()) {
-            return new Scalar.Call(new OfSubquery(subquery.number()), List.of());
+            return new Scalar.Call(new OfSubquery(subquery.number(), subquery.form()), List.of());
         }
         return new Scalar.Call(
                 call.function(),

@@ -73,8 +73,9 @@ public sealed interface Scalar {
 
     /** Whether it can fail for some rows and not for others. */
     default boolean canFail() {
-        return has(part ->
-                part instanceof Call call && call.function().canFail() && (!call.isConstant() || LookedUp.isIn(call)));
+        return has(part -> part instanceof Call call
+                && call.function().canFail(call.operands())
+                && (!call.isConstant() || LookedUp.isIn(call)));
     }
 
     /** Whether this is a predicate that is true for the row, not false or unknown. A conjunct does not fail for a row that another one excludes. */

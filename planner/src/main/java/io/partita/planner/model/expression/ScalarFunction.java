@@ -34,6 +34,21 @@ public interface ScalarFunction {
         return true;
     }
 
+    /** The same for a call with these operands. */
+    default boolean canFail(List<Scalar> operands) {
+        return canFail();
+    }
+
+    /** Whether its value is NULL or MISSING whenever the operand at a place is. */
+    default boolean isStrict(int place) {
+        return false;
+    }
+
+    /** Whether it is not true whenever the operand at a place is NULL or MISSING. */
+    default boolean rejectsNull(int place) {
+        return isStrict(place);
+    }
+
     /** Whether it may leave an operand after the first one unevaluated, as CASE does. */
     default boolean isConditional() {
         return false;

@@ -126,6 +126,30 @@ public enum ScalarFunctions implements ScalarFunction {
         };
     }
 
+    /** A malformed pattern that is a constant is a mistake of the statement. */
+    @Override
+    public boolean canFail(List<Scalar> operands) {
+        return this == LIKE || this == ILIKE
+                ? operands.stream().skip(1).anyMatch(each -> !each.isConstant() || LookedUp.isIn(each))
+                : canFail();
+    }
+
+    @Override
+    public boolean isStrict(int place) {
+        return switch (this) {
+            case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, NOT -> true;
+            case PLUS, MINUS, TIMES, DIVIDE, REMAINDER, NEGATE, CONCATENATE, LIKE, ILIKE, BEGINS_WITH -> true;
+            case BETWEEN, CONTAINS, NULLIF, CAST, TRY_CAST, TIME_ORDER, TIME_FORM, STEP -> place == 0;
+            default -> false;
+        };
+    }
+
+    /** NULL is not among no candidates, and a value may lie beyond the one bound that is known. */
+    @Override
+    public boolean rejectsNull(int place) {
+        return this == BETWEEN || (this == IN && place == 0) || isStrict(place);
+    }
+
     @Override
     public boolean isConditional() {
         return this == CASE || this == COALESCE;

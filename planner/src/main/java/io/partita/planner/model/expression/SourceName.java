@@ -53,6 +53,11 @@ public record SourceName(String name) implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return "named";
     }

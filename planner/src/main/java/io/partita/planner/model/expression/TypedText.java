@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,16 @@ public enum TypedText implements ScalarFunction {
         }
         bytes.writeBytes(bytes(text.substring(end)));
         return bytes.toByteArray();
+    }
+
+    @Override
+    public boolean isStrict(int place) {
+        return true;
+    }
+
+    @Override
+    public boolean canFail() {
+        return false;
     }
 
     @Override

@@ -120,6 +120,11 @@ public enum UntypedText implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
     public String symbol() {
         return "untyped";
     }

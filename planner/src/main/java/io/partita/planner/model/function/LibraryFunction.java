@@ -27,20 +27,30 @@ public final class LibraryFunction implements ScalarFunction {
     private final FreeBody body;
 
     private final boolean strict;
+    private final boolean isTotal;
 
-    private LibraryFunction(Signature signature, FreeBody body, boolean strict) {
+    private LibraryFunction(Signature signature, FreeBody body, boolean strict, boolean isTotal) {
         this.signature = signature;
         this.body = body;
         this.strict = strict;
+        this.isTotal = isTotal;
     }
 
     static LibraryFunction free(Signature signature, FreeBody body) {
-        return new LibraryFunction(signature, body, false);
+        return new LibraryFunction(signature, body, false, false);
     }
 
     static LibraryFunction strict(Signature signature, Body body) {
         return new LibraryFunction(
-                signature, (operands, row, arguments) -> strictly(signature, body, operands, row, arguments), true);
+                signature,
+                (operands, row, arguments) -> strictly(signature, body, operands, row, arguments),
+                true,
+                false);
+    }
+
+    /** The same function, declared to fail for no value of a row. */
+    LibraryFunction total() {
+        return new LibraryFunction(signature, body, strict, true);
     }
 
     /** A function that takes NULL, and MISSING as NULL. */
@@ -63,6 +73,16 @@ public final class LibraryFunction implements ScalarFunction {
     }
 
     @Override
+    public boolean isStrict(int place) {
+        return strict;
+    }
+
+    @Override
+    public boolean canFail() {
+        return !isTotal;
+    }
+
+    @Override
     public String symbol() {
         return signature.name();
     }
@@ -74,10 +94,6 @@ public final class LibraryFunction implements ScalarFunction {
     @Override
     public boolean isConditional() {
         return body instanceof Choice;
-    }
-
-    boolean isStrict() {
-        return strict;
     }
 
     @Override

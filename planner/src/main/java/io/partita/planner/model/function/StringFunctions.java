@@ -11,12 +11,12 @@ import java.util.Locale;
 /** Strings. Lengths and places are counted in characters (code points), places from 1. */
 final class StringFunctions {
     static final List<NamedFunction> ALL = List.of(
-            strict(
+            total(
                     "UPPER(text STRING) STRING",
                     "the text in upper case",
                     in -> CodePoints.of(in.text(0).toUpperCase(Locale.ROOT)),
                     "UCASE"),
-            strict(
+            total(
                     "LOWER(text STRING) STRING",
                     "the text in lower case",
                     in -> CodePoints.of(in.text(0).toLowerCase(Locale.ROOT)),
@@ -25,7 +25,7 @@ final class StringFunctions {
                     "INITCAP(text STRING) STRING",
                     "each word with a capital",
                     in -> CodePoints.of(Letters.capitalized(in.text(0)))),
-            strict(
+            total(
                     "CHAR_LENGTH(text STRING) BIGINT",
                     "the number of characters",
                     in -> AttributeValue.of(CodePoints.length(in.text(0))),
@@ -74,16 +74,16 @@ final class StringFunctions {
                     "SPLIT_PART(text STRING, separator STRING, part NUMBER) STRING",
                     "a part between separators, counted from 1, or from the end if negative",
                     Slices::part),
-            strict(
+            total(
                     "TRIM(text STRING [, characters STRING]) STRING",
                     "the text without outer spaces, or without those characters; also TRIM(BOTH characters FROM text)",
                     in -> Trims.trim(in, true, true),
                     "BTRIM"),
-            strict(
+            total(
                     "LTRIM(text STRING [, characters STRING]) STRING",
                     "the text without leading spaces, or these characters",
                     in -> Trims.trim(in, true, false)),
-            strict(
+            total(
                     "RTRIM(text STRING [, characters STRING]) STRING",
                     "the text without trailing spaces, or these characters",
                     in -> Trims.trim(in, false, true)),
@@ -141,7 +141,7 @@ final class StringFunctions {
                     "where the part begins, or 0",
                     in -> Searches.position(in.text(0), in.text(1), 1),
                     "STRPOS"),
-            strict(
+            total(
                     "STARTS_WITH(text STRING, prefix STRING) BOOLEAN",
                     "whether the text starts with the prefix",
                     in -> AttributeValue.of(in.text(0).startsWith(in.text(1)))),
@@ -237,6 +237,17 @@ final class StringFunctions {
                                     : Letters.hex(in.value(0)))));
 
     private StringFunctions() {}
+
+    /** A strict function that fails for no text. */
+    private static NamedFunction total(String signature, String description, Body body, String... aliases) {
+        Signature read = Signature.of(signature);
+        return new NamedFunction(
+                Theme.STRING,
+                read,
+                List.of(aliases),
+                description,
+                LibraryFunction.strict(read, body).total());
+    }
 
     private static NamedFunction strict(String signature, String description, Body body, String... aliases) {
         return NamedFunction.strict(Theme.STRING, signature, description, body, aliases);

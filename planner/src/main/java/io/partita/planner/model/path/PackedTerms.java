@@ -9,6 +9,7 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.Packing;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -280,6 +281,7 @@ public final class PackedTerms {
     private static Scalar bare(Scalar scalar) {
         return scalar instanceof Scalar.Call call
                         && (call.function() instanceof SourceName
+                                || call.function() instanceof IdleCast
                                 || call.function() == Coercion.FLAG
                                 || call.function() == DialectFunction.IN_RANGE
                                 || (call.function().isImplicit() && call.isConstant()))

@@ -130,6 +130,12 @@ public final class SampledRows {
         return values;
     }
 
+    /** The rows in which an expression is not NULL; null if the sample cannot tell. */
+    public @Nullable BitSet withValue(Scalar expression, Arguments arguments) {
+        SortedValues values = sorted(expression, arguments);
+        return values == null ? null : values.known();
+    }
+
     /** The rows that meet any condition, tested one by one; null if the sample cannot tell. */
     public @Nullable BitSet filter(Scalar condition, Arguments arguments) {
         List<@Nullable AttributeValue> truths = values(condition, arguments);

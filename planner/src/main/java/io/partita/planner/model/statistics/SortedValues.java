@@ -37,6 +37,13 @@ final class SortedValues {
         }
     }
 
+    /** The rows that have a value. */
+    BitSet known() {
+        BitSet known = new BitSet(ranks.length);
+        add(known, 0, rows.length);
+        return known;
+    }
+
     int rank(int row) {
         return ranks[row];
     }

@@ -2,6 +2,7 @@ package io.partita.planner.model.type;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ public record ValueForm(
 
     /** A code of one letter in the catalog, whose type is {@code "char"}. */
     public static final ValueForm LETTER = new ValueForm(SqlType.ANY, 1);
+
+    /** Text in the one spelling of a UUID. */
+    public static final ValueForm UUID = new ValueForm(SqlType.ANY, 16);
 
     public static final ValueForm OID = new ValueForm(SqlType.BIGINT, Integer.BYTES);
 
@@ -91,6 +95,8 @@ public record ValueForm(
         }
         if (type == SqlType.DOUBLE) {
             return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
+        } else if (declaration.equals("UUID")) {
+            return UUID;
         } else if (type == SqlType.INTEGER) {
             return IntegerRange.of(declaration) == IntegerRange.SMALLINT ? SMALLINT : NONE;
         } else if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
@@ -135,6 +141,8 @@ public record ValueForm(
             return element == null || (element == SqlType.ANY && other.element != null) ? other : this;
         } else if (enumType != null || other.enumType != null) {
             return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
+        } else if (equals(UUID) || other.equals(UUID)) {
+            return NONE;
         } else if (isWhole() && other.isWhole()) {
             return type == other.type ? of(type) : BIGINT;
         } else if (isFloating() || other.isFloating()) {

@@ -18,6 +18,7 @@ import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.StandardOperators;
 import io.partita.planner.optimize.algebra.node.Types;
+import io.partita.planner.optimize.normal.NormalForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -96,7 +97,11 @@ final class BlockExpressions {
     }
 
     RexNode toRex(Scalar scalar) {
-        return toRex(scalar, SubqueryPlace.OPERAND);
+        return toRex(normalForm().value(scalar), SubqueryPlace.OPERAND);
+    }
+
+    private NormalForm normalForm() {
+        return block.tree().planner().normalForm();
     }
 
     private RexNode toRex(Scalar scalar, SubqueryPlace place) {
@@ -140,7 +145,7 @@ final class BlockExpressions {
 
     /** The same as a condition, which Calcite wants to have the type of one. */
     RexNode condition(Scalar scalar) {
-        RexNode condition = condition(scalar, SubqueryPlace.CONJUNCT);
+        RexNode condition = condition(normalForm().condition(scalar), SubqueryPlace.CONJUNCT);
         List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
         if (conjuncts.size() <= MOST_CONJUNCTS) {
             return condition;

@@ -17,6 +17,7 @@ import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
 import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.normal.NormalForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -238,6 +239,10 @@ public final class RelationPlanner {
         return ++numbers;
     }
 
+    NormalForm normalForm() {
+        return new NormalForm(estimator);
+    }
+
     TreeBounds bounds() {
         return bounds;
     }
@@ -257,7 +262,7 @@ public final class RelationPlanner {
 
     private RelNode ready(RelNode tree) {
         RelBuilder builder = RelBuilders.FACTORY.create(cluster, null);
-        return Rewrites.reduced(joined(tree, builder), builder);
+        return Rewrites.reduced(joined(tree, builder), builder, estimator);
     }
 
     /**

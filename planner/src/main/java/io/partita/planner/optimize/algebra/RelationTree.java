@@ -97,9 +97,10 @@ final class RelationTree {
                 cluster, new ItemSource(items.table(), items.index(), items.hints(), items.position()), List.of());
         RexTranslation rex = new RexTranslation(cluster.getRexBuilder());
         for (Scalar conjunct : items.conjuncts()) {
-            documents = LogicalFilter.create(documents, rex.toCondition(conjunct));
+            documents = LogicalFilter.create(
+                    documents, rex.toCondition(planner.normalForm().condition(conjunct)));
         }
-        List<RexNode> columns = rex.toRex(items.outputs());
+        List<RexNode> columns = rex.toRex(planner.normalForm().values(items.outputs()));
         return LogicalProject.create(
                 documents, List.of(), columns, Types.row(columns.size()).getFieldNames(), Set.of());
     }

@@ -15,6 +15,7 @@ import io.partita.planner.model.statistics.SampledRows;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,9 @@ public final class Estimator implements KnownValues {
     private final Latitude latitude;
     private final Map<String, TableEstimates> sampled = new HashMap<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
+    private final Arguments arguments;
+    private final Set<Decision> decisions = new LinkedHashSet<>();
+    private boolean hasBranches;
     private boolean hasChoice;
     private boolean departs;
 
@@ -58,8 +62,10 @@ public final class Estimator implements KnownValues {
     public Estimator(KnownValues literals, Basis basis) {
         this.literals = literals;
         this.latitude = basis.latitude();
+        this.arguments = basis.arguments();
         basis.samples()
-                .forEach((table, sample) -> sampled.put(table, new TableEstimates(table, sample, basis.arguments())));
+                .forEach((table, sample) ->
+                        sampled.put(table, new TableEstimates(table, sample, arguments.unnoticed())));
     }
 
     @Override
@@ -143,6 +149,37 @@ public final class Estimator implements KnownValues {
     /** Whether a value that is looked up in a table may have far more rows than its estimate says. */
     public boolean hasSkew(SqlTable table) {
         return hasSample(table) && sampled.get(table.name()).hasSkew();
+    }
+
+    /** Whether a scalar is true in this execution, or null if that is not known before rows are read. The plan is then bound to the answer. */
+    public @Nullable Boolean decide(Scalar condition) {
+        if (!condition.isConstant()
+                || condition.has(part -> part instanceof Scalar.Argument argument
+                        && (argument.slot() < 0 || argument.slot() >= Arguments.FIRST_STAGE_SLOT))) {
+            return null;
+        }
+        hasBranches = true;
+        hasChoice = true;
+        if (arguments.equals(Arguments.NONE)) {
+            return null;
+        }
+        Decision decision = Decision.of(condition, arguments);
+        decisions.add(decision);
+        return decision.holds();
+    }
+
+    public List<Decision> decisions() {
+        return List.copyOf(decisions);
+    }
+
+    /** Whether the values of an execution decide between the branches of a condition. */
+    public boolean hasBranches() {
+        return hasBranches;
+    }
+
+    /** The share of the rows of a table that meet some conjuncts; empty without statistics. */
+    public Optional<Double> share(SqlTable table, List<Scalar> conjuncts) {
+        return Optional.ofNullable(sampled.get(table.name())).map(sample -> sample.share(Set.of(), conjuncts));
     }
 
     /** Notes that the schema has left a choice open, which statistics would decide. */

@@ -108,7 +108,17 @@ final class TableEstimates {
         for (int count : bounds.values()) {
             share /= count > 1 ? Guesses.BOUNDED_KEY : Guesses.WIDE_RANGE;
         }
-        return equal.isEmpty() ? share : share / distinct(equal, among);
+        return equal.isEmpty() ? share : share * shareOfValue(equal, among);
+    }
+
+    /** The rows with NULL are nobody's partners. */
+    private double shareOfValue(List<Scalar> expressions, BitSet among) {
+        BitSet known = (BitSet) among.clone();
+        expressions.forEach(
+                each -> Optional.ofNullable(sample.withValue(each, arguments)).ifPresent(known::and));
+        return Math.max(0.5, known.cardinality())
+                / Math.max(0.5, among.cardinality())
+                / (known.isEmpty() && !among.isEmpty() ? 1 : distinct(expressions, known));
     }
 
     private double distinct(List<Scalar> expressions, BitSet among) {

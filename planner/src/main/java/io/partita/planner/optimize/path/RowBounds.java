@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** OFFSET and LIMIT. Each is a constant number, an argument, or null. */
 public record RowBounds(@Nullable Scalar offset, @Nullable Scalar limit) {
     public static final RowBounds NONE = new RowBounds(null, null);
+    public static final RowBounds ONE = new RowBounds(null, new Scalar.Constant(AttributeValue.of(1)));
 
     /** So many rows are expected of a LIMIT or OFFSET that is a parameter. */
     private static final BigDecimal OF_PARAMETER = BigDecimal.valueOf(50);

@@ -16,6 +16,7 @@ import io.partita.planner.model.plan.WritePlan.Guard;
 import io.partita.planner.model.plan.WritePlan.Search;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.normal.NormalForm;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -55,7 +56,7 @@ public final class SearchPlanner {
         AccessRequest request = new AccessRequest(
                 table,
                 null,
-                guard.conjuncts(),
+                new NormalForm(estimator).conjuncts(guard.conjuncts()),
                 AttributePaths.of(output),
                 AttributePaths.of(List.of()),
                 List.of(),

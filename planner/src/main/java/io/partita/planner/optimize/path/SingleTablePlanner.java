@@ -8,6 +8,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.normal.NormalForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +24,16 @@ public final class SingleTablePlanner {
     private final ItemSource source;
     private final Estimator estimator;
     private final @Nullable Long taken;
+    private final NormalForm normalForm;
+    private final List<Scalar> conjuncts;
 
     private SingleTablePlanner(BoundQuery query, @Nullable Long taken, Estimator estimator) {
         this.taken = taken;
         this.query = query;
         this.source = new ItemSource(query.table(), query.index(), query.hints(), query.position());
         this.estimator = estimator;
+        this.normalForm = new NormalForm(estimator);
+        this.conjuncts = normalForm.conjuncts(query.conjuncts());
     }
 
     /**
@@ -47,7 +52,7 @@ public final class SingleTablePlanner {
             return bounds.cut(
                     new RowNode.Count(source.hints().access(choose(filtered().counted()))));
         } else if (query.output() instanceof BoundQuery.Columns columns) {
-            List<Scalar> outputs = columns.scalars();
+            List<Scalar> outputs = normalForm.values(columns.scalars());
             return columns.distinct()
                     ? bounds.cut(new RowNode.Distinct(new RowNode.Project(
                             items(outputs, RowBounds.NONE, itemsOfDistinct(outputs, bounds)), outputs)))
@@ -63,7 +68,7 @@ public final class SingleTablePlanner {
         return rows == null || query.order().isEmpty()
                 ? taken
                 : estimator
-                        .rowsOfValue(query.table(), query.conjuncts(), outputs)
+                        .rowsOfValue(query.table(), conjuncts, outputs)
                         .map(each -> Math.round(each * rows))
                         .orElse(taken);
     }
@@ -71,9 +76,7 @@ public final class SingleTablePlanner {
     /** The items in the order of the query, with the attributes that the outputs read. */
     private RowNode items(List<Scalar> outputs, RowBounds bounds, @Nullable Long wanted) {
         Map<Scalar, SortTerm> firstTerms = new LinkedHashMap<>();
-        for (SortTerm term : query.order()) {
-            firstTerms.putIfAbsent(term.value(), term);
-        }
+        query.order().stream().map(normalForm::term).forEach(term -> firstTerms.putIfAbsent(term.value(), term));
         List<SortTerm> terms = List.copyOf(firstTerms.values());
         List<Scalar> read = new ArrayList<>(outputs);
         read.addAll(firstTerms.keySet());
@@ -88,7 +91,7 @@ public final class SingleTablePlanner {
     }
 
     private PushedDown filtered() {
-        return PushedDown.of(query.conjuncts());
+        return PushedDown.of(conjuncts);
     }
 
     private AccessChoice choose(PushedDown wanted) {

@@ -95,7 +95,7 @@ class FunctionsTest {
         for (NamedFunction function : FunctionLibrary.all()) {
             Signature signature = function.signature();
             if (function.operator() instanceof LibraryFunction library
-                    && library.isStrict()
+                    && library.isStrict(0)
                     && signature.required() > 0) {
                 for (int place = 0; place < signature.required(); place++) {
                     if (signature.parameter(place).isUnit()) {

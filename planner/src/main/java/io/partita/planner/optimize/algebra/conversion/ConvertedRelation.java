@@ -5,6 +5,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.RexTranslation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -165,10 +166,6 @@ sealed interface ConvertedRelation {
 
     /** So many columns of a tuple. */
     static List<Scalar> columns(int width) {
-        List<Scalar> columns = new ArrayList<>(width);
-        for (int i = 0; i < width; i++) {
-            columns.add(new Scalar.Column(i));
-        }
-        return columns;
+        return RexTranslation.columns(width);
     }
 }

@@ -12,6 +12,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.optimize.algebra.node.AggregateOperator;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
+import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,7 @@ final class GroupConversion {
         ConvertedRelation read = part.withFields(read(keys, calls));
         ConvertedRelation.Rows first =
                 keys.isEmpty() && read instanceof ConvertedRelation.Leaf leaf ? leaves.first(leaf, calls) : null;
-        boolean needsAnyRow = calls.isEmpty() && keys.stream().allMatch(Scalar::isConstant);
+        boolean needsAnyRow = needsAnyRow(aggregate, part);
         ConvertedRelation.Rows input = first == null ? leaves.some(read, needsAnyRow ? Long.valueOf(1) : null) : first;
         double groups = keys.isEmpty() ? 1 : Math.max(1, input.rows() / RelationConversion.GROUP);
         return new ConvertedRelation.Rows(
@@ -57,13 +58,19 @@ final class GroupConversion {
                 input.units());
     }
 
+    static boolean needsAnyRow(Aggregate aggregate, ConvertedRelation input) {
+        return aggregate.getAggCallList().isEmpty()
+                && aggregate.getGroupSet().asList().stream()
+                        .allMatch(key -> input.fields().get(key).isConstant());
+    }
+
     /** EXISTS becomes a group without values, which the first row of a range decides. A limit would make a preview of a scan. */
     private static RowNode anyRow(RowNode rows) {
         return rows instanceof RowNode.Access table
                         && (table.access().path() instanceof AccessPath.KeyRange
                                 || (table.access().estimate().cardinality().source() != Cardinality.Source.SCHEMA
                                         && table.access().path().reach() == Reach.EQUALITY))
-                ? new RowNode.Limit(rows, null, new Scalar.Constant(AttributeValue.of(1)))
+                ? RowBounds.ONE.cut(rows)
                 : rows;
     }
 

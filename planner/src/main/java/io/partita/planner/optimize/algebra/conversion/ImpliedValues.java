@@ -52,7 +52,8 @@ final class ImpliedValues {
                         .add(columns.get(one.getIndex()));
             }
         }
-        List<ConvertedRelation> all = new ArrayList<>(parts);
+        List<ConvertedRelation> all = new ArrayList<>(
+                leaves.estimator().isPlain() ? parts : ImpliedAlternatives.among(parts, conjuncts, leaves));
         for (Deque<FieldOfPart> open = new ArrayDeque<>(equal.keySet()); !open.isEmpty(); ) {
             PlanningWork.checkRunning();
             FieldOfPart from = open.poll();

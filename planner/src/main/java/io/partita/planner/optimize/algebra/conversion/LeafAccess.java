@@ -23,6 +23,7 @@ import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.predicate.Presence;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.ItemSource;
 import io.partita.planner.optimize.path.PushedDown;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -221,6 +223,11 @@ public final class LeafAccess {
     /** The conditions on the items of a table, as paths are chosen by. */
     List<Scalar> conjuncts(ConvertedRelation.Leaf leaf) {
         return simplified(leaf.items().source(), leaf.items().conjuncts());
+    }
+
+    /** The share of the items of a table that meet its conditions; empty without statistics. */
+    Optional<Double> share(ItemsRel items) {
+        return estimator.share(items.source().table(), simplified(items.source(), items.conjuncts()));
     }
 
     /** How many of the qualifying items have one value of some terms. */

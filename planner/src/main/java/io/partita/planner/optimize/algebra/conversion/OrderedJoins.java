@@ -13,6 +13,7 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.plan.WindowCall;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
+import io.partita.planner.optimize.algebra.node.UnnestRel;
 import io.partita.planner.optimize.algebra.node.WindowRel;
 import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
@@ -49,6 +50,9 @@ final class OrderedJoins {
     private final JoinConversion joins;
     private final @Nullable Long limit;
     private boolean isFiltered;
+
+    /** The share of the rows that pass those conditions on other tables which keep many. */
+    private double keptShare = 1;
 
     /** Whether a wanted row is made of a run of rows. */
     private boolean isGrouped;
@@ -125,6 +129,11 @@ final class OrderedJoins {
             isFiltered = true;
             ConvertedRelation.Rows input = ordered(filter.getInput(), terms);
             return input == null ? null : RelationConversion.qualified(input, filter);
+        } else if (node instanceof UnnestRel unnest && !leaves.estimator().isPlain()) {
+            leaves.estimator().noteDeparture();
+            isFiltered |= !unnest.isOuter();
+            ConvertedRelation.Rows input = ordered(unnest.getInput(), within(terms, 0, unnest.getInput()));
+            return input == null ? null : RelationConversion.unnested(input, unnest);
         } else if (node instanceof Join join) {
             return join.getJoinType() == JoinRelType.INNER ? inner(join, terms) : outer(join, terms);
         }
@@ -147,7 +156,7 @@ final class OrderedJoins {
             first = isFiltered ? null : leaves.some(leaf, limit);
             return first;
         }
-        double perRow = (isFiltered ? FILTER : 1) * (isGrouped ? leaves.rowsOfRun(leaf, terms) : 1);
+        double perRow = (isFiltered ? FILTER : 1) / keptShare * (isGrouped ? leaves.rowsOfRun(leaf, terms) : 1);
         LeafAccess.Ordered ordered =
                 leaves.orderedByValue(leaf, List.of(), terms, limit == null ? null : (long) Math.ceil(limit * perRow));
         first = ordered.rows();
@@ -247,10 +256,13 @@ final class OrderedJoins {
         for (int leading = 0; leading < inputs.size(); leading++) {
             List<SortTerm> own = within(terms, offset, inputs.get(leading));
             if (takesAnyOrder
-                    ? inputs.stream().skip(leading + 1L).noneMatch(OrderedJoins::mayKeepFew)
+                    ? inputs.stream().skip(leading + 1L).noneMatch(OrderedJoins::seemsNarrow)
                     : !own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
-                isFiltered |= inputs.stream().anyMatch(OrderedJoins::mayKeepFew);
+                for (RelNode other : inputs) {
+                    isFiltered |= mayKeepFew(other);
+                    keptShare *= mayKeepFew(other) ? 1 : share(other);
+                }
                 ConvertedRelation.Rows rows =
                         !tables.isEmpty() && tables.get(leading) instanceof ConvertedRelation.Leaf leaf
                                 ? table(leaf, over(own, leaf.fields()))
@@ -289,10 +301,25 @@ final class OrderedJoins {
                 : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join));
     }
 
-    private static boolean mayKeepFew(RelNode node) {
+    private boolean mayKeepFew(RelNode node) {
+        return share(node) * FILTER < 1;
+    }
+
+    /** The share of the rows of its tables that the conditions within a node keep; 0 if they may keep very few. */
+    private double share(RelNode node) {
+        if (node instanceof ItemsRel items) {
+            return leaves.share(items).orElseGet(() -> seemsNarrow(items) ? 0.0 : 1.0);
+        }
+        return node instanceof Filter
+                ? 0
+                : node.getInputs().stream().mapToDouble(this::share).reduce(1, (one, other) -> one * other);
+    }
+
+    /** Whether a node has a condition that a key may follow, or that keeps few rows by its form. */
+    private static boolean seemsNarrow(RelNode node) {
         return node instanceof ItemsRel items
                 ? !items.conjuncts().stream().allMatch(OrderedJoins::keepsMany)
-                : node instanceof Filter || node.getInputs().stream().anyMatch(OrderedJoins::mayKeepFew);
+                : node instanceof Filter || node.getInputs().stream().anyMatch(OrderedJoins::seemsNarrow);
     }
 
     /** A flag, a test for NULL and a negation are assumed to keep a large part of a table. */

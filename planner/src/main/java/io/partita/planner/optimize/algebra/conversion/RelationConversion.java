@@ -98,7 +98,7 @@ public final class RelationConversion {
         } else if (node instanceof Join join) {
             return join(join);
         } else if (node instanceof Aggregate aggregate) {
-            return groups.convert(aggregate, visit(aggregate.getInput()), List.of());
+            return grouped(aggregate);
         } else if (node instanceof Sort sort) {
             return sort(sort, taken);
         } else if (node instanceof SetOp operation) {
@@ -111,15 +111,7 @@ public final class RelationConversion {
         if (node instanceof WindowRel window) {
             return WindowConversion.convert(window, rows(window.getInput()), false);
         } else if (node instanceof UnnestRel unnest) {
-            ConvertedRelation.Rows input = leaves.rows(visit(unnest.getInput())).tuples();
-            Scalar collection = RexTranslation.toScalar(unnest.collection(), input.fields());
-            int width = input.fields().size();
-            RowNode unnested = new RowNode.Unnest(input.node(), width, collection, unnest.isOuter());
-            return new ConvertedRelation.Rows(
-                    unnested,
-                    ConvertedRelation.columns(width + 2),
-                    input.rows() * GeneratedSeries.size(collection, GROUP),
-                    input.units());
+            return unnested(rows(unnest.getInput()), unnest);
         } else if (node instanceof ConstantsRel constants) {
             int width = constants.getRowType().getFieldCount();
             return new ConvertedRelation.Rows(
@@ -140,6 +132,31 @@ public final class RelationConversion {
         }
         throw new QueryException(
                 QueryErrorCode.NOT_SUPPORTED_YET, "the planner has no operator for " + node.getRelTypeName());
+    }
+
+    static ConvertedRelation.Rows unnested(ConvertedRelation.Rows rows, UnnestRel unnest) {
+        ConvertedRelation.Rows input = rows.tuples();
+        Scalar collection = RexTranslation.toScalar(unnest.collection(), input.fields());
+        int width = input.fields().size();
+        return new ConvertedRelation.Rows(
+                new RowNode.Unnest(input.node(), width, collection, unnest.isOuter()),
+                ConvertedRelation.columns(width + 2),
+                input.rows() * GeneratedSeries.size(collection, GROUP),
+                input.units());
+    }
+
+    /** EXISTS becomes a group without values, which the first row of a join decides. */
+    private ConvertedRelation grouped(Aggregate aggregate) {
+        ConvertedRelation input = visit(aggregate.getInput());
+        if (input instanceof ConvertedRelation.Rows all
+                && GroupConversion.needsAnyRow(aggregate, all)
+                && !leaves.estimator().isPlain()) {
+            ConvertedRelation.Rows first = new OrderedJoins(this, leaves, joins, 1L)
+                    .choose(aggregate.getInput(), List.of(), all)
+                    .rows();
+            input = new ConvertedRelation.Rows(RowBounds.ONE.cut(first.node()), first.fields(), 1, first.units());
+        }
+        return groups.convert(aggregate, input, List.of());
     }
 
     private static ConvertedRelation.Rows values(Values values) {

@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.planner.model.expression.Candidates;
 import io.partita.planner.model.expression.EarlyEvaluation;
 import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
@@ -7,14 +8,16 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessChoice;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
     /** A lookup with bounds is a request of its own for each outer row. That pays for one row, or if it saves so many items. */
     private static final int SAVED_ITEMS = 30;
+
+    /** Each takes the choice of a path. */
+    private static final int MOST_ALTERNATIVES = 4;
 
     /**
      * A way of looking rows up.
@@ -69,8 +75,11 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
             // Constants give the whole key. Each batch reads that row again, so that the order stays.
             best = new BoundPath(leaves.choose(own, List.of()), equalities);
         }
-        if (best == null) {
-            return null;
+        Way byAlternatives = leaves.estimator().isPlain() ? null : byAlternatives(outer, own, condition);
+        if (best == null
+                || (byAlternatives != null
+                        && byAlternatives.partners() < best.choice().estimate().items())) {
+            return byAlternatives;
         }
         ConvertedRelation.Rows rows = leaves.read(own, best.choice());
         double partners = best.choice().estimate().rows();
@@ -91,6 +100,62 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
                 units,
                 partners,
                 !equalities.containsAll(best.followed()));
+    }
+
+    /** The cheapest lookup of a conjunct with {@link AlternativeKeys}, together with all equalities. */
+    private @Nullable Way byAlternatives(
+            ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        return further(outer, leaf, condition).stream()
+                .map(AlternativeKeys::of)
+                .filter(Objects::nonNull)
+                .limit(MOST_ALTERNATIVES)
+                .map(keys -> way(leaf, keys, equalities(leaf, condition)))
+                .filter(Objects::nonNull)
+                .min(Comparator.comparingDouble(Way::units))
+                .orElse(null);
+    }
+
+    private @Nullable Way way(ConvertedRelation.Leaf leaf, AlternativeKeys keys, List<Scalar.Call> equalities) {
+        List<Scalar> values = new ArrayList<>();
+        List<Scalar> alternatives = new ArrayList<>();
+        keys.candidates().forEach((subject, candidates) -> {
+            alternatives.add(isLookedUp(subject, values.size()));
+            values.add(new Scalar.Call(Candidates.OF, candidates));
+        });
+        List<Scalar> conjuncts = new ArrayList<>();
+        conjuncts.add(
+                alternatives.size() == 1 ? alternatives.get(0) : new Scalar.Call(ScalarFunctions.OR, alternatives));
+        for (Scalar.Call equality : equalities) {
+            conjuncts.add(conjunct(equality, values.size()));
+            values.add(equality.operands().get(1));
+        }
+        AccessChoice choice = leaves.choose(leaf, conjuncts);
+        List<AccessChoice> parts = choice.path() instanceof AccessPath.Union union ? union.parts() : List.of(choice);
+        if (choice.path().reach() != Reach.EQUALITY
+                || !parts.stream()
+                        .allMatch(part -> IntStream.range(0, alternatives.size())
+                                .anyMatch(place -> follows(part, subtrees.slot(place))))) {
+            return null;
+        }
+        List<Scalar.Call> followed = IntStream.range(0, equalities.size())
+                .filter(i -> parts.stream().anyMatch(part -> follows(part, subtrees.slot(alternatives.size() + i))))
+                .mapToObj(equalities::get)
+                .toList();
+        if (followed.size() < equalities.size()) {
+            return way(leaf, keys, followed);
+        }
+        leaves.estimator().noteDeparture();
+        ConvertedRelation.Rows rows = leaves.read(leaf, choice);
+        return new Way(
+                new RowNode.Compute(rows.node(), leaf.fields()),
+                values,
+                rows.units() * keys.expected(),
+                choice.estimate().rows() * keys.expected(),
+                false);
+    }
+
+    private static boolean follows(AccessChoice choice, int slot) {
+        return choice.estimate().cardinality().narrowing().stream().anyMatch(each -> LookedUp.hasSlot(each, slot));
     }
 
     /** How many partners a row has in a table, whether or not a key finds them; null if no sample tells. */
@@ -124,17 +189,23 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
                         .allMatch(read -> read.source() == Cardinality.Source.SCHEMA && read.ranges() <= 1);
     }
 
+    /** The conjuncts beside the equalities, over the outer columns and the items of a table. */
+    private static List<Scalar> further(
+            ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        return condition.further() == null
+                ? List.of()
+                : PredicateSimplifier.conjunctsOf(condition
+                        .further()
+                        .apply(Stream.concat(
+                                        ConvertedRelation.columns(outer.fields().size()).stream(),
+                                        leaf.fields().stream())
+                                .toList()));
+    }
+
     /** The other comparisons whose one side reads only the table, and the other one only outer columns. */
     private static List<Scalar.Call> bounds(
             ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        if (condition.further() == null) {
-            return List.of();
-        }
-        Scalar predicate = condition
-                .further()
-                .apply(Stream.concat(ConvertedRelation.columns(outer.fields().size()).stream(), leaf.fields().stream())
-                        .toList());
-        List<Scalar> conjuncts = PredicateSimplifier.conjunctsOf(predicate);
+        List<Scalar> conjuncts = further(outer, leaf, condition);
         List<Scalar> ofOuter =
                 conjuncts.stream().filter(Exclusion::precedesItem).toList();
         return conjuncts.stream()
@@ -173,18 +244,21 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
             values += comparison.operands().size() - 1;
         }
         AccessChoice choice = leaves.choose(leaf, conjuncts);
-        Set<Scalar> narrowing = choice.estimate().cardinality().narrowing();
         List<Scalar.Call> followed = IntStream.range(0, comparisons.size())
-                .filter(i -> narrowing.stream().anyMatch(each -> LookedUp.hasSlot(each, slots.get(i))))
+                .filter(i -> follows(choice, slots.get(i)))
                 .mapToObj(comparisons::get)
                 .toList();
         return followed.size() == comparisons.size() ? new BoundPath(choice, followed) : path(leaf, followed);
     }
 
+    private Scalar isLookedUp(Scalar subject, int value) {
+        return ScalarFunctions.IN.of(subject, new Scalar.Argument(subtrees.slot(value), true));
+    }
+
     private Scalar conjunct(Scalar.Call comparison, int firstValue) {
         Scalar subject = comparison.operands().get(0);
         if (comparison.function() == ScalarFunctions.EQUAL) {
-            return ScalarFunctions.IN.of(subject, new Scalar.Argument(subtrees.slot(firstValue), true));
+            return isLookedUp(subject, firstValue);
         }
         Stream<Scalar> values = IntStream.range(0, comparison.operands().size() - 1)
                 .mapToObj(i -> LookedUp.of(subtrees.slot(firstValue + i)));

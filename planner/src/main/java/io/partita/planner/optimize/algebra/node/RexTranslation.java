@@ -102,6 +102,9 @@ public final class RexTranslation {
         if (function == null) {
             throw new IllegalStateException("an operator without a meaning: " + operator);
         }
+        if (function == Pinned.TO_JOIN) {
+            return toScalar(call.getOperands().get(0), fields);
+        }
         List<Scalar> operands = operands(call, fields);
         // An attribute has a name of its own, and access paths must recognize it.
         return function instanceof SourceName && operands.get(0) instanceof Scalar.Attribute
@@ -114,6 +117,15 @@ public final class RexTranslation {
             return new Scalar.Attribute(path);
         }
         throw new IllegalStateException("a path into something else than an item: " + document);
+    }
+
+    /** So many columns of a tuple. */
+    public static List<Scalar> columns(int width) {
+        List<Scalar> columns = new ArrayList<>(width);
+        for (int i = 0; i < width; i++) {
+            columns.add(new Scalar.Column(i));
+        }
+        return columns;
     }
 
     public static List<Scalar> toScalars(List<RexNode> nodes, List<Scalar> fields) {

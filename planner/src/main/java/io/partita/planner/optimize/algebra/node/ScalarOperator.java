@@ -1,15 +1,11 @@
 package io.partita.planner.optimize.algebra.node;
 
 import io.partita.engine.api.expression.Path;
-import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
-import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.model.system.CatalogFunction;
 import java.util.List;
-import java.util.function.Supplier;
-import org.apache.calcite.plan.Strong;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.type.OperandTypes;
@@ -67,16 +63,6 @@ public final class ScalarOperator extends SqlSpecialOperator {
     @Nullable
     Scalar constant() {
         return meaning instanceof Scalar constant ? constant : null;
-    }
-
-    /** Lets Calcite turn an outer join into an inner one where a condition rejects NULL. */
-    @Override
-    public @Nullable Supplier<Strong.Policy> getStrongPolicyInference() {
-        return meaning == ScalarFunctions.EQUAL
-                        || meaning == ScalarFunctions.TIME_FORM
-                        || (meaning instanceof Coercion && meaning != Coercion.AS_PARAMETER)
-                ? () -> Strong.Policy.ANY
-                : null;
     }
 
     @Override

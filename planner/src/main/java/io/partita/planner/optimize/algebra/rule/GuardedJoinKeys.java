@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -39,9 +38,7 @@ final class GuardedJoinKeys extends RelHomogeneousShuttle {
     }
 
     private static Join guarded(Join join, ImmutableBitSet side) {
-        List<Scalar> columns = IntStream.range(0, join.getRowType().getFieldCount())
-                .<Scalar>mapToObj(Scalar.Column::new)
-                .toList();
+        List<Scalar> columns = RexTranslation.columns(join.getRowType().getFieldCount());
         Predicate<RexNode> isOfSide =
                 node -> side.contains(RelOptUtil.InputFinder.bits(node)) && RexUtil.isDeterministic(node);
         Predicate<RexNode> isEarly = node ->

@@ -3,6 +3,7 @@ package io.partita.planner.optimize.algebra.rule;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.node.Types;
+import io.partita.planner.optimize.estimate.Estimator;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
@@ -68,8 +69,15 @@ public final class Rewrites {
     }
 
     /** Moves conditions down to the tables, and drops the columns that are not needed. */
-    public static RelNode reduced(RelNode tree, RelBuilder builder) {
-        return pushedDown(trimmed(run(CONDITIONS, tree), builder).accept(new GuardedJoinKeys()));
+    public static RelNode reduced(RelNode tree, RelBuilder builder, Estimator estimator) {
+        RelNode written = trimmed(run(CONDITIONS, tree), builder);
+        RelNode simple =
+                estimator.isPlain() ? written : new UnusedJoins(estimator).dropped(OuterJoins.simplified(written));
+        if (!simple.equals(written)) {
+            estimator.noteDeparture();
+            simple = trimmed(run(CONDITIONS, simple), builder);
+        }
+        return pushedDown(simple.accept(new GuardedJoinKeys()));
     }
 
     /** The same tree with its conditions as near to the tables as they go. */

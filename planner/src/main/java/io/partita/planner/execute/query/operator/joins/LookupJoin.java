@@ -13,7 +13,10 @@ import io.partita.planner.execute.query.read.ChainedCursor;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Candidates;
 import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,8 @@ public final class LookupJoin implements Cursor<Row> {
     private final ReadContext context;
     private final JoinSides sides;
     private final Columns lookedUp;
+    private final Columns wholeKey;
+    private final boolean hasCandidates;
     private final MemoryBound memory;
     private final CancellationCheck cancellationCheck;
     private final List<Tuple> batch = new ArrayList<>();
@@ -77,6 +83,12 @@ public final class LookupJoin implements Cursor<Row> {
                 join.condition(),
                 context.arguments());
         this.lookedUp = new Columns(join.lookups(), context.arguments());
+        this.wholeKey = new Columns(
+                IntStream.range(0, join.lookups().size())
+                        .<Scalar>mapToObj(Scalar.Column::new)
+                        .toList(),
+                context.arguments());
+        this.hasCandidates = join.lookups().stream().anyMatch(Candidates::are);
         this.memory = MemoryBound.spilling(
                 context.execution(), "to join them", "join on more of the key, so that fewer items have it");
         this.cancellationCheck = new CancellationCheck(context.execution());
@@ -162,8 +174,31 @@ public final class LookupJoin implements Cursor<Row> {
     }
 
     private void addKey(Row row, TupleKey key) {
-        if (!key.fill(lookedUp, row).hasNull() && !keys.contains(key)) {
+        if (key.fill(lookedUp, row).hasNull()) {
+            return;
+        } else if (hasCandidates) {
+            addCandidates(key.values());
+        } else if (!keys.contains(key)) {
             keys.add(key.copy());
+        }
+    }
+
+    /** Makes as many keys as the longest list of candidates has values. A shorter list is filled up with NULL, which finds nothing. */
+    private void addCandidates(List<AttributeValue> values) {
+        int count = IntStream.range(0, values.size())
+                .filter(place -> Candidates.are(join.lookups().get(place)))
+                .map(place -> Spread.elements(values.get(place)).size())
+                .max()
+                .orElse(0);
+        for (int number = 0; number < count; number++) {
+            AttributeValue[] key = values.toArray(AttributeValue[]::new);
+            for (int place = 0; place < key.length; place++) {
+                if (Candidates.are(join.lookups().get(place))) {
+                    List<AttributeValue> candidates = ((AttributeValue.ListValue) key[place]).elements();
+                    key[place] = number < candidates.size() ? candidates.get(number) : AttributeValue.nullValue();
+                }
+            }
+            keys.add(new TupleKey(key.length).fill(wholeKey, new Tuple(key)));
         }
     }
 

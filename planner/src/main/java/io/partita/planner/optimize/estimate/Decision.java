@@ -1,0 +1,27 @@
+package io.partita.planner.optimize.estimate;
+
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a constant condition was when a plan was made. The plan serves only the executions in which it is the same.
+ *
+ * @param holds null if the condition has failed. The plan then has it in its place, where it may never be evaluated
+ */
+public record Decision(Scalar condition, @Nullable Boolean holds) {
+    static Decision of(Scalar condition, Arguments arguments) {
+        try {
+            return new Decision(condition, Truth.isTrue(condition.evaluate(Row.EMPTY, arguments)));
+        } catch (QueryException leftToExecution) {
+            return new Decision(condition, null);
+        }
+    }
+
+    public boolean suits(Arguments arguments) {
+        return equals(of(condition, arguments));
+    }
+}
