@@ -22,7 +22,9 @@ final class ConstraintFormatter {
         } else if (clause.rule() instanceof ConstraintClause.Unique unique) {
             sql.add("UNIQUE")
                     .addIf(unique.nullsAreEqual(), " NULLS NOT DISTINCT")
-                    .columns(isOfTable ? unique.columns() : List.of());
+                    .columns(isOfTable ? unique.columns() : List.of())
+                    .addIf(!unique.included().isEmpty(), " INCLUDE")
+                    .columns(unique.included());
         } else if (clause.rule() instanceof ConstraintClause.Check check) {
             sql.add("CHECK (");
             formatters.expressions().expression(check.condition());

@@ -29,6 +29,7 @@ import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.execute.write.transaction.Transactions;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableUpkeep;
@@ -36,7 +37,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.RowIds;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableIntent;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -339,6 +340,11 @@ public final class QueryEngine implements AutoCloseable {
         @Override
         public Set<SchemaObject> uses(View view, SqlCatalog ofConnection) {
             return ViewUses.of(view, ofConnection);
+        }
+
+        @Override
+        public @Nullable String sequenceOf(SqlTable table, String column) {
+            return new TableSequences(table).of(column).orElse(null);
         }
     }
 

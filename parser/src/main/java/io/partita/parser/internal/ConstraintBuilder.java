@@ -38,7 +38,14 @@ final class ConstraintBuilder {
                 name,
                 context.UNIQUE() == null
                         ? new ConstraintClause.Primary(columns)
-                        : new ConstraintClause.Unique(columns, nullsAreEqual(context.uniqueNulls())),
+                        : new ConstraintClause.Unique(
+                                columns,
+                                nullsAreEqual(context.uniqueNulls()),
+                                context.columnNames() == null
+                                        ? List.of()
+                                        : context.columnNames().identifier().stream()
+                                                .map(builders.names()::name)
+                                                .toList()),
                 context.constraintState(),
                 context);
     }

@@ -42,8 +42,13 @@ public record ConstraintClause(
     }
 
     /** UNIQUE. */
-    public record Unique(List<Identifier> columns, boolean nullsAreEqual) implements Rule {
+    public record Unique(List<Identifier> columns, boolean nullsAreEqual, List<Identifier> included) implements Rule {
+        public Unique(List<Identifier> columns, boolean nullsAreEqual) {
+            this(columns, nullsAreEqual, List.of());
+        }
+
         public Unique {
+            included = List.copyOf(included);
             columns = List.copyOf(columns);
         }
     }

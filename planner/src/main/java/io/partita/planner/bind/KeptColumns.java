@@ -12,9 +12,10 @@ import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Meaning;
@@ -79,7 +80,7 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
     void requireThoseOf(View replaced, Position position) {
         SqlCatalog catalog = binding.catalog();
         if (!binding.has(Meaning.EXACT_NAMES)
-                && catalog.dependencies()
+                && new Dependencies(catalog)
                         .readers(SchemaObject.view(replaced.name()))
                         .isEmpty()) {
             return;

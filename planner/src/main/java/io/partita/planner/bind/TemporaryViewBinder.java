@@ -5,9 +5,10 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.RelationLookup;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -70,7 +71,7 @@ record TemporaryViewBinder(Binding binding) {
                         names.stream(),
                         names.stream()
                                 .flatMap(name ->
-                                        catalog.dependencies().readers(SchemaObject.view(name), temporary).stream())
+                                        new Dependencies(catalog).readers(SchemaObject.view(name), temporary).stream())
                                 .map(View::name))
                 .distinct()
                 .toList();

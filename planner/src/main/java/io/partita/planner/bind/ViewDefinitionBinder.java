@@ -16,18 +16,19 @@ import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.context.Stages;
 import io.partita.planner.bind.definition.DefinedNames;
 import io.partita.planner.bind.definition.DependentDrops;
-import io.partita.planner.bind.definition.Namespace;
+import io.partita.planner.bind.definition.SharedNames;
 import io.partita.planner.bind.query.ViewQueryBinder;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -99,7 +100,7 @@ public final class ViewDefinitionBinder {
                 bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views);
         checkNames(create, bound);
         if (existing == null && !create.isTemporary()) {
-            new Namespace(binding, stored).requireFree(name);
+            new SharedNames(binding, stored).requireFree(name);
         }
         if (readsSqlTables(views.tables())) {
             KeptColumns kept = new KeptColumns(binding, bound.columns());
@@ -227,7 +228,8 @@ public final class ViewDefinitionBinder {
         }
         // A view that has lost a column must not read another column of that name.
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, position, List.of());
-        List<View> readers = binding.catalog().dependencies().readers(SchemaObject.view(view.name()), views.values());
+        List<View> readers =
+                new Dependencies(binding.catalog()).readers(SchemaObject.view(view.name()), views.values());
         if (!readers.isEmpty()) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,

@@ -4,17 +4,19 @@ import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.script.ScriptReader;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
-import io.partita.planner.model.names.NameLength;
+import io.partita.planner.model.error.Permitted;
+import io.partita.planner.model.type.NameLength;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 final class LongNames {
     private static final Pattern SUSPECT = Pattern.compile("\\w[\\w$]{63}|\"[^\"]{64}|[^\\p{ASCII}]");
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}\\p{M}_$]*+");
+    private static final Pattern DRAW = Pattern.compile("(?i)NEXTVAL\\s*+\\(\\s*+'(?:public\\.)?\"?([^'\"]++)(\"?')");
     private static final Pattern OF_DOCUMENT_TABLE = Pattern.compile("(?i)\\bPARTITION\\s+KEY\\b");
 
     private LongNames() {}
@@ -32,8 +35,31 @@ final class LongNames {
         if (!SUSPECT.matcher(text).find() || OF_DOCUMENT_TABLE.matcher(text).find()) {
             return text;
         }
-        List<ScriptReader.Piece> names =
-                ScriptReader.tokens(text).filter(LongNames::isName).toList();
+        List<ScriptReader.Piece> tokens = ScriptReader.tokens(text).toList();
+        return cutNames(
+                cutSequences(text, tokens, catalog),
+                tokens.stream().filter(LongNames::isName).toList(),
+                catalog);
+    }
+
+    /** A default or a view keeps the text of NEXTVAL, and its dependency is read from there. */
+    private static String cutSequences(String text, List<ScriptReader.Piece> tokens, SqlCatalog catalog) {
+        StringBuilder cut = new StringBuilder(text);
+        Matcher call = DRAW.matcher(text);
+        for (ScriptReader.Piece token : tokens) {
+            if (call.region(token.offset(), text.length()).lookingAt()) {
+                String written = call.group(1);
+                String name = Permitted.answer(() -> catalog.sequences().orCut(written))
+                        .findAny()
+                        .orElse(written);
+                cut.replace(
+                        call.start(1), call.end(), name + call.group(2) + " ".repeat(written.length() - name.length()));
+            }
+        }
+        return cut.toString();
+    }
+
+    private static String cutNames(String text, List<ScriptReader.Piece> names, SqlCatalog catalog) {
         List<ScriptReader.Piece> tooLong = names.stream()
                 .filter(name -> NameLength.of(unquoted(name)) > NameLength.LIMIT)
                 .toList();
@@ -41,10 +67,10 @@ final class LongNames {
             return text;
         }
         Set<String> written = names.stream().map(name -> lower(unquoted(name))).collect(Collectors.toSet());
-        List<SqlTable> tables = Dependencies.ifPermitted(catalog::tableNames)
+        List<SqlTable> tables = Permitted.answer(catalog::tableNames)
                 .flatMap(List::stream)
                 .filter(table -> written.contains(lower(StoredNames.shown(table))))
-                .flatMap(table -> Dependencies.ifPermitted(() -> catalog.hasTable(table) ? catalog.table(table) : null))
+                .flatMap(table -> Permitted.answer(() -> catalog.hasTable(table) ? catalog.table(table) : null))
                 .toList();
         if (!tables.stream().allMatch(SqlTable::isSqlTable)) {
             return text;
@@ -70,13 +96,13 @@ final class LongNames {
                         .flatMap(Function.identity()));
         return ofTables.anyMatch(name::equalsIgnoreCase)
                 || views.stream().anyMatch(view -> lower(view.statement()).contains(lower(name)))
-                || Dependencies.ifPermitted(() -> catalog.sequences().find(name))
+                || Permitted.answer(() -> catalog.sequences().find(name))
                         .findAny()
                         .isPresent()
-                || !catalog.dependencies()
+                || !new Dependencies(catalog)
                         .ownersInAnyCase(SchemaObject.index(name))
                         .isEmpty()
-                || Dependencies.ifPermitted(catalog::tableNames).findAny().isEmpty();
+                || Permitted.answer(catalog::tableNames).findAny().isEmpty();
     }
 
     private static boolean isName(ScriptReader.Piece token) {

@@ -2,9 +2,10 @@ package io.partita.planner.dump;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +51,7 @@ final class DumpedViews {
             statements.add(DatabaseDump.comment(view.statement()));
             return;
         }
-        Set<SchemaObject> used = catalog.dependencies().usesOf(view);
+        Set<SchemaObject> used = new Dependencies(catalog).usesOf(view);
         views.stream()
                 .filter(other -> used.contains(SchemaObject.view(other.name())))
                 .forEach(this::add);

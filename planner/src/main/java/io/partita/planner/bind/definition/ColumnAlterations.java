@@ -28,8 +28,8 @@ import io.partita.planner.model.catalog.UserTypes;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.HandlerState;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
@@ -241,7 +241,7 @@ final class ColumnAlterations {
     private void checkUnused(Slot slot, Identifier name) {
         SqlCatalog catalog = draft.binding.catalog();
         if (slot.origin != null
-                && Dependencies.ifPermitted(
+                && Permitted.answer(
                                 () -> catalog.timeToLive(draft.before.name()).attribute())
                         .anyMatch(slot.origin::equals)) {
             throw Refusal.invalid(

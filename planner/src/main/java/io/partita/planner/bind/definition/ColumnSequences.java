@@ -5,8 +5,8 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.TableTraits;
-import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.dependency.TableSequences;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -142,8 +142,7 @@ record ColumnSequences(TableDraft draft) {
     /** A user who may not look takes it on trust. */
     private boolean exists(String sequence) {
         return (draft.newSequence != null && draft.newSequence.name().equals(sequence))
-                || Dependencies.ifPermitted(
-                                () -> draft.binding.catalog().sequences().find(sequence) != null)
+                || Permitted.answer(() -> draft.binding.catalog().sequences().find(sequence) != null)
                         .findAny()
                         .orElse(true);
     }

@@ -20,6 +20,7 @@ import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ final class ConstraintAlterations {
                     new TableConstraint.Unique(
                             clause.name()
                                     .map(Identifier::text)
-                                    .orElseGet(() -> draft.madeNames().ofKey(columns, "key")),
+                                    .orElseGet(() -> draft.madeNames().ofUnique(columns, unique.included())),
                             clause.isEnforced(),
                             0,
                             columns.stream().map(RuleText::ofName).toList(),
@@ -216,7 +217,8 @@ final class ConstraintAlterations {
                             ? "a primary key has at most " + KeyLayout.MOST_COLUMNS + " columns, not " + columns.size()
                             : "a primary key is always enforced",
                     clause.position());
-        } else if (!Set.copyOf(columns).equals(Set.copyOf(draft.key))) {
+        } else if (!Set.copyOf(columns).equals(Set.copyOf(draft.key))
+                || (draft.before != null && draft.names().areExact() && hasDeclaredKey())) {
             if (!draft.isSqlTable()) {
                 throw fixedKey(draft, clause.position());
             } else if (hasDeclaredKey()) {
@@ -353,6 +355,9 @@ final class ConstraintAlterations {
             throw fixedKey(draft, drop.position());
         } else if (isKey) {
             setKey(List.of(), drop.cascades(), drop.position());
+            if (draft.binding.has(Meaning.KEPT_DEPENDENCIES)) {
+                (drop.cascades() ? draft.cascading : draft.restricted).add(Plan.LostColumns.PRIMARY_KEY);
+            }
         } else if (name != null) {
             remove(name, drop.cascades(), drop.position());
         } else if (!drop.ifExists()) {

@@ -3,9 +3,10 @@ package io.partita.planner.bind.definition;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -44,11 +45,12 @@ final class ConstraintModes {
     }
 
     private static List<TableConstraint> find(Identifier name, SqlCatalog catalog) {
-        return catalog.dependencies().listed().ownersInAnyCase(SchemaObject.constraint(name.text())).stream()
-                .flatMap(table -> table.rules().constraints().stream())
-                .filter(each -> name.quoted()
-                        ? each.name().equals(name.text())
-                        : each.name().equalsIgnoreCase(name.text()))
-                .toList();
+        return new Dependencies(catalog)
+                .listed().ownersInAnyCase(SchemaObject.constraint(name.text())).stream()
+                        .flatMap(table -> table.rules().constraints().stream())
+                        .filter(each -> name.quoted()
+                                ? each.name().equals(name.text())
+                                : each.name().equalsIgnoreCase(name.text()))
+                        .toList();
     }
 }

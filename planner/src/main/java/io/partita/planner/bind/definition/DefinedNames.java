@@ -8,7 +8,7 @@ import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
@@ -129,11 +129,11 @@ public final class DefinedNames {
             return List.of();
         }
         List<String> names = new ArrayList<>(catalog.views().keySet());
-        Dependencies.ifPermitted(catalog::tableNames).forEach(names::addAll);
+        Permitted.answer(catalog::tableNames).forEach(names::addAll);
         return names.stream()
                 .filter(name.text()::equalsIgnoreCase)
                 .distinct()
-                .flatMap(other -> Dependencies.ifPermitted(() -> catalog.exactly(other)))
+                .flatMap(other -> Permitted.answer(() -> catalog.exactly(other)))
                 .toList();
     }
 

@@ -9,13 +9,14 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableIntent;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -227,7 +228,7 @@ public final class DefinitionBinder {
         if (other != null && !ifNotExists) {
             throw DefinedNames.taken(name, "table", other);
         }
-        Namespace others = new Namespace(binding, catalog.newName(name));
+        SharedNames others = new SharedNames(binding, catalog.newName(name));
         if (!ifNotExists) {
             others.requireFree(name);
         }
@@ -362,7 +363,7 @@ public final class DefinitionBinder {
             }
         }
         if (table.isSqlTable()) {
-            newNames.forEach(new Namespace(binding, table.name())::requireFreeBeside);
+            newNames.forEach(new SharedNames(binding, table.name())::requireFreeBeside);
         }
         Alteration.ChangeReplica ofReplica = alter.alterations().stream()
                 .filter(Alteration.ChangeReplica.class::isInstance)
@@ -394,8 +395,8 @@ public final class DefinitionBinder {
 
     /** The one table that has an index of this name; null if none has, and the statement allows that. Tables that the user may not describe do not count. */
     private @Nullable SqlTable ownerOf(Identifier index, boolean ifExists) {
-        List<SqlTable> owners =
-                catalog.dependencies().listed().ownersInAnyCase(SchemaObject.index(index.text())).stream()
+        List<SqlTable> owners = new Dependencies(catalog)
+                .listed().ownersInAnyCase(SchemaObject.index(index.text())).stream()
                         .filter(table -> hasIndex(table, index))
                         .toList();
         owners = preferring(

@@ -2,10 +2,10 @@ package io.partita.planner.bind.definition;
 
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -30,9 +30,10 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
         if (!cascades && !isKept) {
             return List.of();
         }
-        List<View> readers = binding.catalog().dependencies().readers(object).stream()
-                .filter(view -> together.stream().map(View::name).noneMatch(view.name()::equals))
-                .toList();
+        List<View> readers = new Dependencies(binding.catalog())
+                .readers(object).stream()
+                        .filter(view -> together.stream().map(View::name).noneMatch(view.name()::equals))
+                        .toList();
         if (!cascades && !readers.isEmpty()) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
@@ -60,7 +61,7 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
         if (!binding.catalog().isOnPartita()) {
             return List.of();
         }
-        Dependencies graph = binding.catalog().dependencies();
+        Dependencies graph = new Dependencies(binding.catalog());
         List<Plan.Defining> plans = new ArrayList<>();
         Map<String, List<String>> drawn = new LinkedHashMap<>();
         for (String sequence : sequences) {

@@ -6,7 +6,7 @@ import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
-import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution;
 import java.util.Optional;
@@ -90,7 +90,7 @@ final class ExpiryRules {
         if (isOwn && (given != null || draft.before == null)) {
             return Optional.ofNullable(given).map(TimeToLive::attribute);
         }
-        return Dependencies.ifPermitted(() -> draft.binding
+        return Permitted.answer(() -> draft.binding
                         .catalog()
                         .timeToLive(isOwn ? draft.before.name() : table)
                         .attribute())

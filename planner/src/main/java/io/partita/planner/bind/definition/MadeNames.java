@@ -9,7 +9,7 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.PostgresqlLabels;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.names.NameLength;
+import io.partita.planner.model.type.NameLength;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,11 +27,11 @@ final class MadeNames {
     private static final int LONGEST_STEM = 200;
 
     private final TableDraft draft;
-    private final Namespace others;
+    private final SharedNames others;
 
     MadeNames(TableDraft draft) {
         this.draft = draft;
-        this.others = new Namespace(draft.binding, draft.name);
+        this.others = new SharedNames(draft.binding, draft.name);
     }
 
     private boolean areExact() {
@@ -46,6 +46,16 @@ final class MadeNames {
     /** For a primary key or a unique constraint. */
     String ofKey(Collection<String> columns, String suffix) {
         return free(columns, suffix, name -> others.hasConstraint(name) || isOfRelation(name));
+    }
+
+    /** PostgreSQL also names the columns after INCLUDE. */
+    String ofUnique(List<String> columns, List<Identifier> included) {
+        return ofKey(
+                Stream.concat(
+                                columns.stream(),
+                                included.stream().filter(any -> areExact()).map(Identifier::text))
+                        .toList(),
+                "key");
     }
 
     String ofIndex(Statement.IndexDeclaration index) {
@@ -103,14 +113,22 @@ final class MadeNames {
         if (!areExact()) {
             return;
         }
+        if (!draft.key.isEmpty()
+                && draft.partIndexNames().contains(draft.keyName())
+                && (draft.before == null
+                        || !new TableDraft(draft.binding, draft.before)
+                                .partIndexNames()
+                                .contains(draft.keyName()))) {
+            throw SharedNames.taken("the primary key", position);
+        }
         Set<String> names = draft.indexNames();
         if (draft.before != null) {
             names.removeAll(new TableDraft(draft.binding, draft.before).indexNames());
         }
-        Namespace beside = draft.before == null ? others : new Namespace(draft.binding, draft.before.name());
+        SharedNames beside = draft.before == null ? others : new SharedNames(draft.binding, draft.before.name());
         for (String name : names) {
             beside.relation(name).ifPresent(other -> {
-                throw Namespace.taken(other, position);
+                throw SharedNames.taken(other, position);
             });
         }
     }

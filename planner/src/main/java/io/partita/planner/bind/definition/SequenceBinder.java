@@ -6,13 +6,14 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.dependency.TableSequences;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -38,7 +39,7 @@ final class SequenceBinder {
     SequenceBinder(Binding binding) {
         this.binding = binding;
         this.catalog = binding.catalog();
-        this.graph = catalog.dependencies();
+        this.graph = new Dependencies(catalog);
     }
 
     /** The plan of such a statement; null for any other. */
@@ -91,9 +92,9 @@ final class SequenceBinder {
                             + "\", and the names of sequences have to differ by more than their case",
                     written.position());
         }
-        Namespace others = new Namespace(binding, "");
+        SharedNames others = new SharedNames(binding, "");
         others.relation(name).filter(words -> !others.hasSequence(name)).ifPresent(words -> {
-            throw Namespace.taken(words, written.position());
+            throw SharedNames.taken(words, written.position());
         });
         return name;
     }
@@ -144,7 +145,10 @@ final class SequenceBinder {
      */
     private Plan rename(String sequence, Statement.RenameSequence rename) {
         TemporarySchema schema = TemporarySchema.in(sequence);
-        String name = (schema == null ? "" : schema.prefix()) + newName(rename.name());
+        String name = (schema == null ? "" : schema.prefix())
+                + (spelling(rename.name()).equalsIgnoreCase(sequence)
+                        ? spelling(rename.name())
+                        : newName(rename.name()));
         Plan.Defining plan = new Plan.RenamingSequence(sequence, rename.ifExists(), name);
         if (!binding.has(Meaning.WIDER_DEFINITIONS)
                 || !catalog.capabilities().transactions()
@@ -190,7 +194,7 @@ final class SequenceBinder {
     private List<SqlTable> tablesOf(String sequence) {
         SchemaObject object = SchemaObject.sequence(sequence);
         Map<String, SqlTable> tables = new LinkedHashMap<>();
-        Dependencies.ifPermitted(() -> catalog.sequences().find(sequence))
+        Permitted.answer(() -> catalog.sequences().find(sequence))
                 .flatMap(found -> Stream.concat(graph.users(object).stream(), graph.owners(object).stream()))
                 .forEach(table -> tables.put(table.name(), table));
         return List.copyOf(tables.values());

@@ -435,6 +435,15 @@ final class TableDraft {
 
     /** The names that PostgreSQL would list as indexes: those of its keys too, but none that only serves the store. */
     Set<String> indexNames() {
+        Set<String> names = partIndexNames();
+        if (!key.isEmpty()) {
+            names.add(keyName());
+        }
+        return names;
+    }
+
+    /** The same without its primary key. */
+    Set<String> partIndexNames() {
         Set<String> names = new TreeSet<>(idleIndexes.keySet());
         indexes.stream()
                 .filter(index -> !Ordering.isKeyIndex(index)
@@ -444,9 +453,6 @@ final class TableDraft {
         constraints.stream()
                 .filter(TableConstraint.Unique.class::isInstance)
                 .forEach(unique -> names.add(unique.name()));
-        if (!key.isEmpty()) {
-            names.add(keyName());
-        }
         return names;
     }
 

@@ -16,11 +16,11 @@ import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.view.following.TypeInView;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.UserTypes;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.EnumFunction;
@@ -57,7 +57,7 @@ final class UserTypeBinder {
     UserTypeBinder(Binding binding) {
         this.binding = binding;
         this.types = binding.catalog().types().all();
-        this.graph = binding.catalog().dependencies();
+        this.graph = new Dependencies(binding.catalog());
     }
 
     Plan.Defining bind(Statement.OfTypes statement) {
@@ -307,8 +307,7 @@ final class UserTypeBinder {
         Predicate<UserType> isChanged = copy -> changed.stream()
                 .anyMatch(
                         type -> type.getClass().isInstance(copy) && type.name().equals(copy.name()));
-        Dependencies now =
-                changed.isEmpty() ? graph : binding.catalog().dependencies().refreshed();
+        Dependencies now = changed.isEmpty() ? graph : new Dependencies(binding.catalog()).refreshed();
         Map<String, SqlTable> tables = new LinkedHashMap<>();
         Stream.concat(
                         changed.stream().flatMap(type -> now.users(SchemaObject.type(type.name())).stream()),

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
@@ -17,6 +18,7 @@ import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.NameLength;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
@@ -112,6 +114,9 @@ public final class ComparedOperands {
             return types.enums().compared(enumType, written, bound, expressions.binding());
         }
 
+        if (hasLongName(bound)) {
+            return bound.stream().map(DialectOperand.NAME::of).toList();
+        }
         boolean hasText = bound.stream()
                 .anyMatch(each ->
                         !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));
@@ -151,6 +156,18 @@ public final class ComparedOperands {
         return bound.stream().anyMatch(expressions::ignoresCase)
                 ? compared.stream().map(FoldedCase::of).toList()
                 : expressions.numbers().compared(written, compared);
+    }
+
+    /** Whether a name of the catalog is compared with a literal that PostgreSQL would cut. An older edition may have kept all of it. */
+    private boolean hasLongName(List<Scalar> operands) {
+        return expressions.binding().has(Meaning.EXACT_NAMES)
+                && operands.stream().anyMatch(each -> types.forms().of(each).equals(ValueForm.NAME))
+                && expressions
+                        .binding()
+                        .literals()
+                        .answer(known -> operands.stream()
+                                .anyMatch(each -> known.value(each) instanceof AttributeValue.StringValue text
+                                        && NameLength.of(text.value()) > NameLength.LIMIT));
     }
 
     private List<Scalar> times(List<Side> sides) {

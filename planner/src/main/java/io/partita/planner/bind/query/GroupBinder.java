@@ -425,6 +425,7 @@ final class GroupBinder {
 
     /** Makes such a column one more key, which leaves the groups as they are. */
     private Scalar determined(Scalar.Column column) {
+        scope.relyOnKey(column);
         int key = addKey(column);
         sets = sets.stream()
                 .map(set -> Stream.concat(set.stream(), Stream.of(key)).toList())

@@ -302,6 +302,14 @@ final class RelationScope implements Scope {
                 .toList();
     }
 
+    /** Notes that the query takes a field as determined by the primary key of its table. */
+    void relyOnKey(Scalar.Column field) {
+        if (fields.get(field.index()).identity() instanceof SourceColumn of
+                && of.source() instanceof FromSource.OfTable table) {
+            binding.definitions().addKey(table.scope().table());
+        }
+    }
+
     /** What a field stands for that is a subquery, or null. */
     @Nullable
     BoundField subquery(Scalar.Column field) {

@@ -17,6 +17,7 @@ import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.function.RowIdentity;
@@ -115,7 +116,7 @@ public final class TableScope implements Scope {
         }
         List<PathStep> steps = expression.steps();
         if (use == Use.READ && isRowIdentity(expression)) {
-            return RowIdentity.of(table);
+            return RowIdentity.of(table.primaryKey().isEmpty() ? List.of(PackedKey.ROW_ID) : table.primaryKey());
         } else if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
                 if (use == Use.READ) {

@@ -13,11 +13,11 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.execute.write.transaction.Transactions;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.UserType;
@@ -132,7 +132,7 @@ public final class DefinitionLocks {
     }
 
     private Stream<SqlTable> users(UserType type, boolean withTemporary) {
-        Dependencies graph = catalog.dependencies();
+        Dependencies graph = new Dependencies(catalog);
         SchemaObject object = SchemaObject.type(type.name());
         return Stream.concat(
                         graph.users(object).stream(),

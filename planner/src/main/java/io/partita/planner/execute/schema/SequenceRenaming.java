@@ -2,10 +2,11 @@ package io.partita.planner.execute.schema;
 
 import io.partita.engine.api.system.StoredNames;
 import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -26,18 +27,21 @@ final class SequenceRenaming {
         if (plan.ifExists() && catalog.sequences().find(plan.sequence()) == null) {
             return;
         }
-        Dependencies graph = catalog.dependencies().refreshed();
+        Dependencies graph = new Dependencies(catalog).refreshed();
         SchemaObject sequence = SchemaObject.sequence(plan.sequence());
         List<SqlTable> temporary =
                 StoredNames.isTemporary(sequence.name()) ? graph.usersInOtherSessions(sequence) : List.of();
-        Stream.of(graph.users(sequence), temporary, graph.owners(sequence), graph.readers(sequence))
+        Stream.of(graph.readers(sequence), graph.users(sequence), temporary, graph.owners(sequence))
                 .<Named>flatMap(List::stream)
+                // Their texts find it in any case.
+                .filter(user -> !plan.name().equalsIgnoreCase(plan.sequence()))
                 .findFirst()
                 .ifPresent(user -> {
                     throw new QueryException(
                             QueryErrorCode.DEPENDENT_OBJECTS,
                             "\"" + user.name() + "\" uses the sequence \"" + plan.sequence()
-                                    + "\" by its name; drop that default or view first. A sequence that a column owns keeps its name");
+                                    + "\" by its name; drop that default or view first"
+                                    + (user instanceof View ? "" : ". A sequence that a column owns keeps its name"));
                 });
         catalog.sequences().rename(plan.sequence(), plan.name());
     }

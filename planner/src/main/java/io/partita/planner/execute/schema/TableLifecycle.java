@@ -15,9 +15,10 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.execute.schema.view.DependentViews;
 import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.column.IdentityColumn;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -193,7 +194,7 @@ final class TableLifecycle {
     private boolean isShared(String sequence) {
         return store.capabilities().tableChanges()
                 && !StoredNames.isTemporary(sequence)
-                && !catalog.dependencies()
+                && !new Dependencies(catalog)
                         .owners(SchemaObject.sequence(sequence))
                         .isEmpty();
     }

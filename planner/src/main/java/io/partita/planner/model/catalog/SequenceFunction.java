@@ -1,10 +1,11 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
-import io.partita.planner.model.column.IdentityColumn;
-import io.partita.planner.model.dependency.TableSequences;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -13,9 +14,9 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
-import io.partita.planner.model.names.NameLength;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.NameLength;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         }
         String name = SCHEMA.matcher(text.value()).replaceFirst("");
         return name.length() > 2 && name.startsWith("\"") && name.endsWith("\"")
-                ? name.substring(1, name.length() - 1)
+                ? name.substring(1, name.length() - 1).replace("\"\"", "\"")
                 : name;
     }
 
@@ -134,7 +135,10 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
                         Conversions.convert(values.get(1), SqlType.BIGINT, arguments),
                         values.size() < 3 || Truth.isTrue(values.get(2)),
                         drawn);
-            case PG_GET_SERIAL_SEQUENCE -> sequenceOf(name, String.valueOf(name(values.get(1))));
+            case PG_GET_SERIAL_SEQUENCE ->
+                hasExactNames(arguments)
+                        ? spelt(name, String.valueOf(name(values.get(1))))
+                        : sequenceOf(name, String.valueOf(name(values.get(1))));
         };
     }
 
@@ -143,14 +147,32 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         String name = name(written);
         if (name == null || kind == Kind.PG_GET_SERIAL_SEQUENCE) {
             return name;
-        } else if (NameLength.of(name) > NameLength.LIMIT
-                && arguments.has(Meaning.EXACT_NAMES)
-                && catalog.sequences().find(name) == null) {
-            name = NameLength.cut(name, NameLength.LIMIT);
+        } else if (hasExactNames(arguments)) {
+            name = catalog.sequences().orCut(name);
         }
         return SCHEMA.matcher(((AttributeValue.StringValue) written).value()).find()
                 ? name
                 : catalog.sequenceMeant(name);
+    }
+
+    private static boolean hasExactNames(Arguments arguments) {
+        return arguments.execution() != null && arguments.execution().options().has(Meaning.EXACT_NAMES);
+    }
+
+    /** The sequence of a column as a definition has to name it. A view has none. */
+    private AttributeValue spelt(String written, String column) {
+        String table = catalog.hasTable(StoredNames.of(written)) ? written : NameLength.cut(written, NameLength.LIMIT);
+        if (!(catalog.named(new Identifier(table, false, Position.NONE)) instanceof SqlTable found)) {
+            return AttributeValue.nullValue();
+        }
+        AttributeValue stored =
+                sequenceOf(table, found.column(column).isPresent() ? column : NameLength.cut(column, NameLength.LIMIT));
+        Sequence sequence = stored instanceof AttributeValue.StringValue name && !StoredNames.isTemporary(name.value())
+                ? Permitted.answer(() -> catalog.sequences().find(name.value()))
+                        .findAny()
+                        .orElse(null)
+                : null;
+        return sequence == null ? stored : AttributeValue.of("public." + RuleText.ofUnfoldedName(sequence.shown()));
     }
 
     private AttributeValue set(String name, AttributeValue number, boolean isTaken, DrawnNumbers drawn) {
@@ -163,19 +185,8 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
     }
 
     private AttributeValue sequenceOf(String table, String column) {
-        SqlTable found = catalog.table(new Identifier(table, false, Position.NONE));
-        IdentityColumn identity = IdentityColumn.of(found.definition());
-        return found.columns().stream()
-                .map(Column::name)
-                .filter(column::equalsIgnoreCase)
-                .limit(1)
-                .flatMap(name -> new TableSequences(found).ownedBy(name).stream())
-                .findFirst()
-                .map(name -> identity != null && identity.identity().sequence().equalsIgnoreCase(name)
-                        ? identity.sequence()
-                        : name)
-                .map(AttributeValue::of)
-                .orElse(AttributeValue.nullValue());
+        String sequence = catalog.sequenceOf(catalog.table(new Identifier(table, false, Position.NONE)), column);
+        return sequence == null ? AttributeValue.nullValue() : AttributeValue.of(sequence);
     }
 
     /** How the functions that give numbers are called, for the catalog. */

@@ -24,6 +24,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.NameLength;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -206,7 +207,15 @@ public final class Sequences {
     public void rename(String name, String newName) {
         while (true) {
             Sequence now = take(name, 0, cost -> {});
-            if (find(newName) != null) {
+            if (now.name().equalsIgnoreCase(newName) && !now.shown().equals(newName)) {
+                if (updateIfStill(
+                        now,
+                        List.of(new Update.SetTo(
+                                Path.of(SPELLING), new Update.Constant(AttributeValue.of(newName)))))) {
+                    return;
+                }
+                continue;
+            } else if (find(newName) != null) {
                 throw new QueryException(
                         QueryErrorCode.DUPLICATE_TABLE, "there is a sequence \"" + newName + "\" already");
             }
@@ -216,6 +225,13 @@ public final class Sequences {
             }
             CallLimit.current().check();
         }
+    }
+
+    /** The first 63 bytes of a name, unless a sequence of an older edition has all of it. */
+    public String orCut(String name) {
+        return NameLength.of(name) > NameLength.LIMIT && find(name) == null
+                ? NameLength.cut(name, NameLength.LIMIT)
+                : name;
     }
 
     private static Condition unchanged(Sequence read) {
@@ -269,7 +285,7 @@ public final class Sequences {
                     throw new QueryException(
                             QueryErrorCode.UNKNOWN_TABLE,
                             "there is no sequence \"" + name + "\"; CREATE SEQUENCE " + DefinitionText.name(name)
-                                    + " START WITH .. creates it");
+                                    + " START WITH .. creates it. If its renaming was interrupted, run that again instead");
                 } else if (failure.code().outcome() != ErrorCode.Outcome.UNKNOWN) {
                     throw QueryException.of(failure);
                 } else if (attempt == MOST_ATTEMPTS || CallLimit.current().reasonOfThisThread() != null) {

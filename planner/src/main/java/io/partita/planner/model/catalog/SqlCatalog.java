@@ -20,6 +20,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -30,7 +31,7 @@ import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.TableIntent;
-import io.partita.planner.model.dependency.Dependencies;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -344,9 +345,19 @@ public final class SqlCatalog {
         return upkeep.columns(view, this);
     }
 
-    /** The graph of dependencies, for one statement. */
-    public Dependencies dependencies() {
-        return new Dependencies(this, cache.watch(), view -> upkeep.uses(view, this));
+    public CatalogWatch watch() {
+        return cache.watch();
+    }
+
+    /** The tables, views, types and sequences that a view uses, also through other views. */
+    public Set<SchemaObject> usesOf(View view) {
+        return upkeep.uses(view, this);
+    }
+
+    /** The sequence that a column owns, or null. */
+    @Nullable
+    String sequenceOf(SqlTable table, String column) {
+        return upkeep.sequenceOf(table, column);
     }
 
     /** The leases of other clients on tables. They outlive a statement, which may not wait for a whole lease. */
@@ -412,7 +423,7 @@ public final class SqlCatalog {
     public String sequenceMeant(String name) {
         String own = temporaryNames.prefix() + name;
         return !own.equals(name)
-                        && Dependencies.ifPermitted(() -> sequences().find(own))
+                        && Permitted.answer(() -> sequences().find(own))
                                 .findAny()
                                 .isPresent()
                 ? own

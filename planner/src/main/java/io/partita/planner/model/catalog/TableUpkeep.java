@@ -4,7 +4,6 @@ import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.scope.Databases;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableIntent;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +41,11 @@ public interface TableUpkeep {
         public Set<SchemaObject> uses(View view, SqlCatalog catalog) {
             throw new IllegalStateException("this catalog has no binder");
         }
+
+        @Override
+        public @Nullable String sequenceOf(SqlTable table, String column) {
+            return null;
+        }
     };
 
     RowRules bind(SqlTable table);
@@ -61,6 +65,10 @@ public interface TableUpkeep {
 
     /** The tables, views, types and sequences that a view uses, also through other views. */
     Set<SchemaObject> uses(View view, SqlCatalog catalog);
+
+    /** The sequence that a column owns, or null. */
+    @Nullable
+    String sequenceOf(SqlTable table, String column);
 
     /** Null if the store of the catalog is that of the default database. */
     default @Nullable Databases databases() {

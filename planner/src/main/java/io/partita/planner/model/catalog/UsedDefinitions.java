@@ -5,7 +5,6 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
-import io.partita.planner.model.dependency.SchemaObject;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.UserType;
 import java.util.Collection;
@@ -29,6 +28,7 @@ public final class UsedDefinitions {
     private final Map<String, View> views = new HashMap<>();
     private final Map<String, UserType> types = new HashMap<>();
 
+    private final Set<String> keys = new TreeSet<>();
     private boolean hasDocumentTable;
 
     public UsedDefinitions(SqlCatalog catalog) {
@@ -38,6 +38,11 @@ public final class UsedDefinitions {
     public void add(SqlTable table) {
         tables.put(table.name(), table);
         hasDocumentTable |= !table.isSqlTable();
+    }
+
+    /** Notes that the statement is valid only while a table has its primary key. */
+    public void addKey(SqlTable table) {
+        keys.add(table.name());
     }
 
     public boolean hasDocumentTable() {
@@ -52,6 +57,7 @@ public final class UsedDefinitions {
     public Stream<SchemaObject> objects() {
         return Stream.of(
                         tables.keySet().stream().map(SchemaObject::table),
+                        keys.stream().map(SchemaObject::key),
                         views.keySet().stream().map(SchemaObject::view),
                         types.keySet().stream().map(SchemaObject::type))
                 .flatMap(Function.identity());

@@ -3,10 +3,11 @@ package io.partita.planner.model.dependency;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.error.Permitted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,10 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class Dependencies {
     private final SqlCatalog catalog;
     private final CatalogWatch watch;
-    private final Function<View, Set<SchemaObject>> usesOfViews;
     private @Nullable List<TableEdges> tables;
 
-    /** Makes the graph of a catalog. The function binds a view, and gives all that it uses, also through other views. */
-    public Dependencies(SqlCatalog catalog, CatalogWatch watch, Function<View, Set<SchemaObject>> usesOfViews) {
+    public Dependencies(SqlCatalog catalog) {
         this.catalog = catalog;
-        this.watch = watch;
-        this.usesOfViews = usesOfViews;
+        this.watch = catalog.watch();
     }
 
     /** The tables that have an index or a constraint, or with which a sequence is dropped. */
@@ -59,7 +54,9 @@ public final class Dependencies {
     /** The same for the temporary tables of the user's other connections. */
     public List<SqlTable> usersInOtherSessions(SchemaObject object) {
         return tables(
-                edgesOf(ifPermitted(catalog::temporaryTablesOfOthers).findAny().orElse(List.of())),
+                edgesOf(Permitted.answer(catalog::temporaryTablesOfOthers)
+                        .findAny()
+                        .orElse(List.of())),
                 edges -> edges.used().contains(object));
     }
 
@@ -73,7 +70,7 @@ public final class Dependencies {
     public Dependencies refreshed() {
         List<String> names = catalog.tableNames();
         if (!watch.isInProcess()) {
-            names.forEach(name -> ifPermitted(() -> catalog.exactly(name)));
+            names.forEach(name -> Permitted.answer(() -> catalog.exactly(name)));
         }
         tables = edgesOf(names);
         return this;
@@ -81,7 +78,7 @@ public final class Dependencies {
 
     private List<SqlTable> tables(Predicate<TableEdges> test) {
         if (tables == null) {
-            tables = edgesOf(ifPermitted(catalog::tableNames).findAny().orElse(List.of()));
+            tables = edgesOf(Permitted.answer(catalog::tableNames).findAny().orElse(List.of()));
         }
         return tables(tables, test);
     }
@@ -90,8 +87,8 @@ public final class Dependencies {
     private List<SqlTable> tables(List<TableEdges> all, Predicate<TableEdges> test) {
         return all.stream()
                 .filter(test)
-                .flatMap(
-                        edges -> ifPermitted(() -> catalog.exactly(edges.table()) instanceof SqlTable now ? now : null))
+                .flatMap(edges ->
+                        Permitted.answer(() -> catalog.exactly(edges.table()) instanceof SqlTable now ? now : null))
                 .filter(now -> test.test(TableEdges.of(now)))
                 .toList();
     }
@@ -103,7 +100,7 @@ public final class Dependencies {
             if (known != null) {
                 all.add(TableEdges.of(name, known));
             } else {
-                ifPermitted(() -> catalog.hasTable(name) ? TableEdges.of(catalog.table(name)) : null)
+                Permitted.answer(() -> catalog.hasTable(name) ? TableEdges.of(catalog.table(name)) : null)
                         .forEach(all::add);
             }
         }
@@ -132,7 +129,7 @@ public final class Dependencies {
 
     /** The tables, views, types and sequences that a view uses, also through other views. */
     public Set<SchemaObject> usesOf(View view) {
-        return usesOfViews.apply(view);
+        return catalog.usesOf(view);
     }
 
     /** The views whose text has a name, or the name of another such view. This spares all others a binding. */
@@ -156,17 +153,5 @@ public final class Dependencies {
 
     private static String folded(String text) {
         return text.replace("\"", "").toLowerCase(Locale.ROOT);
-    }
-
-    /** The answer to a request, or nothing if the user may not make it. A definition needs no permission on the tables of other programs. */
-    public static <T> Stream<T> ifPermitted(Supplier<@Nullable T> request) {
-        try {
-            return Stream.ofNullable(request.get());
-        } catch (QueryException failure) {
-            if (failure.isDenial()) {
-                return Stream.empty();
-            }
-            throw failure;
-        }
     }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.MapMaker;
 import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.column.IdentityColumn;

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Operands;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
 import java.util.List;
@@ -68,6 +69,20 @@ public record TableSequences(SqlTable table) {
         return Optional.ofNullable(table.rules().declarations().notes().owners().get(sequence))
                 .or(() -> drawing(sequence).stream().findFirst())
                 .filter(column -> owned().contains(sequence));
+    }
+
+    /** The sequence of a column whose name has any case, as its definition spells it. */
+    public Optional<String> of(String column) {
+        IdentityColumn identity = IdentityColumn.of(table.definition());
+        return table.columns().stream()
+                .map(Column::name)
+                .filter(column::equalsIgnoreCase)
+                .limit(1)
+                .flatMap(name -> ownedBy(name).stream())
+                .findFirst()
+                .map(name -> identity != null && identity.identity().sequence().equalsIgnoreCase(name)
+                        ? identity.sequence()
+                        : name);
     }
 
     public List<String> ownedBy(String column) {

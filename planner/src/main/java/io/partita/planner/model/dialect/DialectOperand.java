@@ -11,6 +11,7 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.function.AdvancedPattern;
 import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.NameLength;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,8 @@ public enum DialectOperand implements ScalarFunction {
     REGULAR_EXPRESSION,
     /** A pattern of LIKE, and its escape. That may stand before any character. */
     LIKE_PATTERN,
+    /** A text that is compared as a name of the catalog, and so by its first 63 bytes. */
+    NAME,
     /** A CHAR(n) that is used as text. */
     UNPADDED,
     /** An element of an array. With too few subscripts, it is NULL. */
@@ -80,6 +83,7 @@ public enum DialectOperand implements ScalarFunction {
                             case REGULAR_EXPRESSION -> AdvancedPattern.marked(text.value());
                             case LIKE_PATTERN ->
                                 like(text.value(), operands.get(1).evaluate(row, arguments));
+                            case NAME -> NameLength.cut(text.value(), NameLength.LIMIT);
                             case UNPADDED -> text.value().equals(" ") ? "" : text.value();
                             case ELEMENT, RECTANGULAR, JOINED -> text.value();
                         })

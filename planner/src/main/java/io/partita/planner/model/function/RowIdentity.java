@@ -3,8 +3,6 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.packed.PackedBytes;
-import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -21,9 +19,8 @@ public enum RowIdentity implements ScalarFunction {
 
     public static final String COLUMN = "ctid";
 
-    /** The column for the rows of a table. */
-    public static Scalar of(SqlTable table) {
-        List<String> attributes = table.primaryKey().isEmpty() ? List.of(PackedKey.ROW_ID) : table.primaryKey();
+    /** The column for rows that these attributes tell apart. */
+    public static Scalar of(List<String> attributes) {
         return new Scalar.Call(
                 CTID,
                 attributes.stream()

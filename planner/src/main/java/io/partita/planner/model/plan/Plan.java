@@ -371,6 +371,9 @@ public sealed interface Plan {
      * @param cascading those whose views are dropped
      */
     record LostColumns(Set<String> restricted, Set<String> cascading) {
+        /** Stands among the columns for the primary key. */
+        public static final String PRIMARY_KEY = "";
+
         public LostColumns {
             restricted = Set.copyOf(restricted);
             cascading = Set.copyOf(cascading);
@@ -408,6 +411,7 @@ public sealed interface Plan {
         public boolean changesNames() {
             return !before.name().equals(after.name())
                     || !lost.restricted().isEmpty()
+                    || !lost.cascading().isEmpty()
                     || !columnNames(before.definition()).equals(columnNames(after))
                     || !columnNames(after).stream().allMatch(name -> name.equals(keptColumns.get(name)));
         }

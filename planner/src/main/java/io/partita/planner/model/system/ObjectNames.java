@@ -9,6 +9,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.NameLength;
 import io.partita.planner.model.type.TypeNames;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -142,6 +143,16 @@ final class ObjectNames {
     }
 
     private Optional<Long> relation(@Nullable String schema, Identifier name) {
+        return relationCalled(schema, name)
+                .or(() -> NameLength.of(name.text()) > NameLength.LIMIT
+                        ? relationCalled(
+                                schema,
+                                new Identifier(
+                                        NameLength.cut(name.text(), NameLength.LIMIT), name.quoted(), name.position()))
+                        : Optional.empty());
+    }
+
+    private Optional<Long> relationCalled(@Nullable String schema, Identifier name) {
         objects.lookFor(name);
         // An index may have the name of a table, and the table then goes first.
         Map<String, PgRelation> named = objects.all(PgRelation.class)

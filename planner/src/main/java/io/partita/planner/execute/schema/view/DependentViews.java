@@ -4,10 +4,11 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Statement.Dependents;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewTable;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -40,7 +41,7 @@ public final class DependentViews {
     public void admit(Plan.DroppingTable plan) {
         List<View> readers = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
                 ? List.of()
-                : catalog.dependencies().readers(SchemaObject.table(plan.table()));
+                : new Dependencies(catalog).readers(SchemaObject.table(plan.table()));
         if (plan.dependents() == Dependents.RESTRICT && !readers.isEmpty()) {
             throw new QueryException(
                     execution.options().has(Meaning.KEPT_DEPENDENCIES)
@@ -56,16 +57,20 @@ public final class DependentViews {
     public boolean admit(Plan.ChangingTable plan, View view, ColumnUse use) {
         if (doomed.contains(view.name()) || view.fault() != null) {
             return !doomed.contains(view.name());
-        } else if (plan.lost().cascading().stream().anyMatch(column -> use.test(view, column))) {
-            catalog.dependencies().readers(SchemaObject.view(view.name())).forEach(outer -> doomed.add(outer.name()));
+        } else if (plan.lost().cascading().stream().anyMatch(column -> uses(view, plan, column, use))) {
+            new Dependencies(catalog)
+                    .readers(SchemaObject.view(view.name()))
+                    .forEach(outer -> doomed.add(outer.name()));
             doomed.add(view.name());
             return false;
         }
         for (String column : new TreeSet<>(plan.lost().restricted())) {
-            if (use.test(view, column)) {
+            if (uses(view, plan, column, use)) {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
-                        "the view \"" + view.name() + "\" uses the column " + column + " of \""
+                        "the view \"" + view.name() + "\" uses the "
+                                + (column.equals(Plan.LostColumns.PRIMARY_KEY) ? "primary key" : "column " + column)
+                                + " of \""
                                 + plan.before().name() + "\"; "
                                 + (plan.keptColumns().containsKey(column)
                                         ? "drop the view, change the type, and create the view again"
@@ -73,6 +78,14 @@ public final class DependentViews {
             }
         }
         return true;
+    }
+
+    private boolean uses(View view, Plan.ChangingTable plan, String column, ColumnUse use) {
+        return column.equals(Plan.LostColumns.PRIMARY_KEY)
+                ? new Dependencies(catalog)
+                        .usesOf(view)
+                        .contains(SchemaObject.key(plan.before().name()))
+                : use.test(view, column);
     }
 
     /** Drops the views that were noted. A user may see the views of her table without the right to change them. */

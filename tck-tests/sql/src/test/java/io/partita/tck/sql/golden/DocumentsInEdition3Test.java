@@ -24,6 +24,8 @@ class DocumentsInEdition3Test {
     private static final Pattern TABLE =
             Pattern.compile("(?i)CREATE (?:TEMP\\w* )?TABLE (?:IF NOT EXISTS )?\"?(\\w+)([^;]*)");
 
+    private static final Pattern VIEW = Pattern.compile("(?i)CREATE VIEW (\\w+)(.*)");
+
     @TestFactory
     Stream<DynamicTest> answersAreThoseOfEdition2() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
@@ -35,10 +37,22 @@ class DocumentsInEdition3Test {
                             table -> table.group(2).contains("PARTITION KEY"),
                             Collectors.mapping(table -> table.group(1), Collectors.toList())));
             if (tables.get(true).size() > tables.get(false).size()) {
-                tests.add(dynamicTest(GoldenFile.name(file), () -> compare(lines, tables.get(false))));
+                tests.add(dynamicTest(
+                        GoldenFile.name(file), () -> compare(lines, withViews(tables.get(false), lines))));
             }
         }
         return tests.stream();
+    }
+
+    /** The names of some tables, and of the views that read them. */
+    private static List<String> withViews(List<String> tables, List<String> lines) {
+        List<String> names = new ArrayList<>(tables);
+        VIEW.matcher(String.join("\n", lines))
+                .results()
+                .filter(view ->
+                        !Collections.disjoint(tables, List.of(view.group(2).split("\\W+", -1))))
+                .forEach(view -> names.add(view.group(1)));
+        return names;
     }
 
     /** In the files of conflicts, two connections share one thread, so neither could wait for a lock of the other. */

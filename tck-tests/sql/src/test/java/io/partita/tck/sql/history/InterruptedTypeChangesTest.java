@@ -2,6 +2,7 @@ package io.partita.tck.sql.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
 import java.io.IOException;
@@ -68,8 +69,10 @@ class InterruptedTypeChangesTest {
 
     private static boolean isCutOff(World world, Client client, String sql, int writes) {
         AtomicInteger left = new AtomicInteger(writes);
-        Behaviour cutting = (request, service) ->
-                request.operation().matches("(Describe|List|Get|BatchGet|Scan|Query).*") || left.getAndDecrement() > 0
+        Behaviour cutting =
+                (request, service) -> request.operation().matches("(Describe|List|Get|BatchGet|Scan|Query).*")
+                                || request.body().contains(SystemTable.ROW_LOCKS.tableName())
+                                || left.getAndDecrement() > 0
                         ? service.apply(request)
                         : Answer.error(400, "ValidationException");
         return !world.behind(cutting, () -> client.run(sql)).equals(Client.DONE);

@@ -73,12 +73,40 @@ class DependenciesTest {
             CREATE INDEX ON tab (abs(a)); DROP INDEX tab_a_idx | `` | 42704
             CREATE UNIQUE INDEX one ON tab (a); ALTER TABLE tab DROP CONSTRAINT IF EXISTS one; INSERT INTO tab (a) VALUES (2) | `` | 23505
             ALTER TABLE tab RENAME TO old; CREATE TABLE tab (id INT PRIMARY KEY); ALTER TABLE tab DROP CONSTRAINT tab_pkey | `` | 42704
+            CREATE VIEW v AS SELECT id, a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey | `` | 2BP01
+            CREATE VIEW v AS SELECT a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey CASCADE; SELECT a FROM v | 42000 | 42P01
+            ALTER TABLE tab ADD CONSTRAINT other PRIMARY KEY (id) | `` | 42000
+            ALTER TABLE tab ADD UNIQUE (a) INCLUDE ("B"); ALTER TABLE tab DROP CONSTRAINT tab_a_key | `` | 42704
+            CREATE INDEX tab_pkey ON tab (a) | `` | 42P07
+            CREATE TABLE "Post" (id SERIAL PRIMARY KEY); SELECT pg_get_serial_sequence('"Post"', 'id') | post_id_seq | public."Post_id_seq"
             ALTER TABLE tab ADD c INT NOT NULL DEFAULT 0, ALTER c DROP DEFAULT | `` | 42703
             """)
     void anOlderEditionKeepsItsMeaning(String script, String before, String inEdition3) throws SQLException {
         assertThat(outcome(one, "BEGIN; " + script)).isEqualTo(inEdition3);
         one.run("ROLLBACK");
         assertThat(outcome(connect(POSTGRESQL + 2), script)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ALTER TABLE tab ADD CONSTRAINT # CHECK (a > 0); SELECT count(*) FROM pg_constraint WHERE conname = '#' | 1
+            ALTER TABLE tab ADD # INT; SELECT count(*) FROM information_schema.columns WHERE column_name IN ('a', '#') | 2
+            CREATE TABLE # (id SERIAL); SELECT count(*) FROM pg_class WHERE oid = '#'::regclass | 1
+            CREATE TABLE # (# SERIAL); SELECT nextval(pg_get_serial_sequence('#', '#')) | 1
+            CREATE SEQUENCE #; SELECT setval('#', 5); SELECT nextval('#') | 6
+            CREATE SEQUENCE #; ALTER TABLE tab ALTER a SET DEFAULT nextval('#'); DROP SEQUENCE # | 2BP01
+            SELECT length('#') FROM pg_class WHERE relname = 'tab' | 70
+            """)
+    void aLongNameIsCutWhereAStringNamesIt(String script, String result) throws SQLException {
+        assertThat(outcome(one, script.replace("#", "long_".repeat(14)))).isEqualTo(result);
+    }
+
+    @Test
+    void aSequenceTakesAnotherCaseOfItsName() throws SQLException {
+        one.run("ALTER SEQUENCE tab_id_seq RENAME TO \"Tab_Id_Seq\"");
+
+        assertThat(one.run("SELECT pg_get_serial_sequence('tab', 'id')")).containsExactly("public.\"Tab_Id_Seq\"");
+        assertThat(one.run("INSERT INTO tab (a) VALUES (1) RETURNING id")).containsExactly("2");
     }
 
     @ParameterizedTest

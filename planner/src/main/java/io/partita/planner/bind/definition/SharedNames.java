@@ -5,10 +5,11 @@ import io.partita.engine.api.system.TemporarySchema;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.dependency.Dependencies;
-import io.partita.planner.model.dependency.SchemaObject;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Meaning;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The names that tables, views, sequences and indexes share in PostgreSQL, and those of constraints. Temporary objects have their own. Only
  * Partita's engine shows them cheaply, so elsewhere the parts of a table need names of their own only within it. For one statement.
  */
-public final class Namespace {
+public final class SharedNames {
     private final Binding binding;
     private final SqlCatalog catalog;
     private final String own;
@@ -29,11 +30,11 @@ public final class Namespace {
     private @Nullable Set<String> relations;
 
     /** Looks at the names beside a table or view, whose own parts do not count. */
-    public Namespace(Binding binding, String own) {
+    public SharedNames(Binding binding, String own) {
         this.binding = binding;
         this.catalog = binding.catalog();
         this.own = own;
-        this.graph = catalog.dependencies();
+        this.graph = new Dependencies(catalog);
     }
 
     private boolean applies() {
@@ -78,7 +79,7 @@ public final class Namespace {
     private Optional<String> tableOrView(String name) {
         if (relations == null) {
             relations = new HashSet<>(catalog.stored().views().keySet());
-            Dependencies.ifPermitted(catalog::tableNames).forEach(relations::addAll);
+            Permitted.answer(catalog::tableNames).forEach(relations::addAll);
         }
         return Optional.of("the table or view \"" + name + '"')
                 .filter(words -> relations.contains(StoredNames.renamed(own, name))
@@ -86,7 +87,7 @@ public final class Namespace {
     }
 
     private Optional<String> sequence(String name) {
-        return Dependencies.ifPermitted(() -> catalog.sequences().find(sequenceKey(name)))
+        return Permitted.answer(() -> catalog.sequences().find(sequenceKey(name)))
                 .filter(sequence -> sequence.isSpelt(name))
                 .map(sequence -> "the sequence \"" + name + '"')
                 .findFirst();
@@ -94,7 +95,7 @@ public final class Namespace {
 
     /** Whether a sequence has a name in any case. No second one can have it then. */
     boolean hasSequence(String name) {
-        return Dependencies.ifPermitted(() -> catalog.sequences().find(sequenceKey(name)))
+        return Permitted.answer(() -> catalog.sequences().find(sequenceKey(name)))
                 .findAny()
                 .isPresent();
     }

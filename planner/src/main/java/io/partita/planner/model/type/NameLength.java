@@ -1,4 +1,4 @@
-package io.partita.planner.model.names;
+package io.partita.planner.model.type;
 
 import java.nio.charset.StandardCharsets;
 

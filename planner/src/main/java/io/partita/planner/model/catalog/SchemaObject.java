@@ -1,6 +1,5 @@
-package io.partita.planner.model.dependency;
+package io.partita.planner.model.catalog;
 
-import io.partita.planner.model.catalog.TableKeys;
 import java.util.Locale;
 
 /** A node of the graph of dependencies, under the name by which the store knows it. */
@@ -12,11 +11,17 @@ public record SchemaObject(Kind kind, String name) {
         SEQUENCE,
         TYPE,
         INDEX,
-        CONSTRAINT
+        CONSTRAINT,
+        /** The primary key of the table of this name, on which a query relies if it groups by that key alone. */
+        KEY
     }
 
     public static SchemaObject table(String name) {
         return new SchemaObject(Kind.TABLE, name);
+    }
+
+    public static SchemaObject key(String table) {
+        return new SchemaObject(Kind.KEY, table);
     }
 
     public static SchemaObject view(String name) {
