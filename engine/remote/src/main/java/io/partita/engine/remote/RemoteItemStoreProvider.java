@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens stores behind endpoints; found with {@link java.util.ServiceLoader}. */
@@ -45,6 +46,11 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider, InProce
     @Override
     public @Nullable String fence() {
         return WritePrecondition.current().header();
+    }
+
+    @Override
+    public <T> T behindFence(String header, Supplier<T> calls) {
+        return new WritePrecondition(header, () -> {}).apply(calls);
     }
 
     /** Opens a store that waits otherwise for its tables than by default. */

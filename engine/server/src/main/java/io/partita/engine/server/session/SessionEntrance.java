@@ -182,7 +182,7 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
                             .behind()
                             .apply(call -> current.get().admission().caller().get()),
                     () -> current.get().peer());
-            return new SessionStore(stores.open(calls, tablePrefix), tables, current, stores::fence);
+            return new SessionStore(stores.open(calls, tablePrefix), tables, current, stores);
         }
     }
 }

@@ -31,6 +31,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
@@ -75,7 +76,7 @@ final class SessionStore extends ForwardingStore {
     private final ItemStore store;
     private final SessionEntrance.Tables tables;
     private final Supplier<Origin> origins;
-    private final Supplier<@Nullable String> fence;
+    private final InProcessEndpoint.StoreProvider stores;
     private final boolean isSingleServer;
 
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
@@ -97,12 +98,12 @@ final class SessionStore extends ForwardingStore {
             ItemStore requests,
             SessionEntrance.Tables tables,
             Supplier<Origin> origins,
-            Supplier<@Nullable String> fence) {
+            InProcessEndpoint.StoreProvider stores) {
         super(requests);
         this.store = tables.store();
         this.tables = tables;
         this.origins = origins;
-        this.fence = fence;
+        this.stores = stores;
 
         this.isSingleServer = store.capabilities().isEmbedded();
     }
@@ -175,7 +176,7 @@ final class SessionStore extends ForwardingStore {
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
         CallLimit.current().check();
-        String header = fence.get();
+        String header = stores.fence();
         return call(
                 "WriteItems",
                 access -> access.allowsEach(writes, false) && (header == null || new FenceCheck(store).holds(header)),
@@ -277,9 +278,14 @@ final class SessionStore extends ForwardingStore {
                 access -> isFork
                         ? access.allowsOnFork(Action.DESCRIBE_TABLE, table)
                         : isSingleServer && access.ofDefinitions().allowsPlainDescription(table),
-                () -> isMissing(table) ? Optional.empty() : Optional.of(store.describeTable(table)),
+                () -> isMissing(table) ? Optional.empty() : Optional.of(fenced(store.describeTable(table))),
                 () -> Optional.of(super.describeTable(table)));
         return found.orElseThrow(() -> missing(table));
+    }
+
+    /** Only its draft can change a fork. */
+    private TableDescription fenced(TableDescription table) {
+        return ForkName.isFork(table.name()) ? table : SessionFence.addedTo(table, stores, store);
     }
 
     /** A single server knows all its tables. */
@@ -316,7 +322,7 @@ final class SessionStore extends ForwardingStore {
         return change(
                 update instanceof TableUpdate.Alter ? "AlterSchema" : "UpdateTable",
                 access -> isSingleServer && access.ofDefinitions().allows(update),
-                () -> store.updateTable(update),
+                () -> fenced(store.updateTable(update)),
                 () -> super.updateTable(update));
     }
 
@@ -345,7 +351,7 @@ final class SessionStore extends ForwardingStore {
             String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
         CallLimit.current().check();
 
-        String header = fence.get();
+        String header = stores.fence();
         // In a cluster, the long change of a table relies on the retries that a request gives each write.
         boolean passes = header == null || (isSingleServer && new FenceCheck(store).holds(header));
         return passes ? call(operation, isAllowed, () -> finished(direct), asRequest) : asRequest.get();

@@ -366,6 +366,24 @@ class SessionPoliciesTest {
     }
 
     @Test
+    void aViewHoldsItsTableAgainstAUserWhoMayNotReadTheTableOfViews() throws Exception {
+        change(all -> all.putPolicy("own", POLICY.replace("table/shared", "table/desks")));
+        run(
+                owner,
+                "SET edition = 3",
+                "CREATE TABLE desks (nr INT PRIMARY KEY, sitter TEXT, spare INT)",
+                "CREATE VIEW sitters AS SELECT sitter FROM desks");
+
+        try (Connection user = connect(anna, "server")) {
+            run(user, "SET edition = 3", "ALTER TABLE desks DROP COLUMN spare");
+            assertThat(List.of("ALTER TABLE desks DROP COLUMN sitter", "DROP TABLE desks"))
+                    .map(definition -> answer(user, definition))
+                    .allMatch(refusal -> refusal.startsWith("2BP01"));
+        }
+        assertThat(run(owner, "SELECT COUNT(sitter) FROM sitters")).isEqualTo("0");
+    }
+
+    @Test
     void theNextSessionOfAUserSeesNewAttributes() throws Exception {
         String query = "SELECT * FROM shared a JOIN shared b ON a.id = b.id";
         assertThat(planInASession(query).toString()).doesNotContain("colour");
