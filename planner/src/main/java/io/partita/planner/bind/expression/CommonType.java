@@ -16,11 +16,13 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.TimeExtreme;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.interval.IntervalText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -155,7 +157,23 @@ public final class CommonType {
         Iterator<Scalar> chosen =
                 documents.expressions().matched().chosen(ofResults, results).iterator();
         places.forEach(place -> matched.set(place, chosen.next()));
+        if (areUuids(results)) {
+            DialectBinder dialect = documents.expressions().dialect();
+            places.stream()
+                    .filter(place ->
+                            operands.get(place) instanceof Scalar.Argument || quotedText(operands.get(place)) != null)
+                    .forEach(place -> matched.set(place, dialect.spelt(TypedText.UUID, matched.get(place))));
+        }
         return choice(function, matched, places);
+    }
+
+    /** Whether the literals and parameters among some values stand for UUIDs. */
+    private boolean areUuids(List<Scalar> values) {
+        List<Scalar> typed = values.stream().filter(value -> !isOpen(value)).toList();
+        return !typed.isEmpty()
+                && typed.size() < values.size()
+                && typed.stream().allMatch(value -> types.forms().of(value).equals(ValueForm.UUID))
+                && documents.expressions().dialect().checksUuid(typed.get(0));
     }
 
     private Scalar choice(ScalarFunction function, List<Scalar> operands, List<Integer> places) {

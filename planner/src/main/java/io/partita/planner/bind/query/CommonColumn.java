@@ -17,6 +17,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -98,7 +99,7 @@ final class CommonColumn {
                 .withForm(typed.stream()
                         .map(ColumnDescription::certainForm)
                         .reduce(ValueForm::beside)
-                        .filter(form -> texts.isEmpty() || !form.equals(ValueForm.UUID))
+                        .filter(form -> texts.isEmpty() || isStrict || !form.equals(ValueForm.UUID))
                         .orElse(ValueForm.NONE))
                 .withOrigin(
                         isMixed
@@ -129,6 +130,9 @@ final class CommonColumn {
         SqlType type = common.type();
         if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
             return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);
+        }
+        if (branch.literal() instanceof StringValue text && common.form().equals(ValueForm.UUID)) {
+            return new Scalar.Constant(TypedText.UUID.read(text.value()));
         }
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
             return binding.has(Meaning.TYPED_NUMBERS)

@@ -32,6 +32,10 @@ record ExpandedAggregates(Binding binding) {
                 && makesRows(call)
                 && call.equals(FunctionCall.of(call.name(), call.arguments(), call.position()))
                 && (Operands.anyMatch(call, ExpandedAggregates::isAggregate)
+                        || (select.groupBy().isEmpty()
+                                && select.items().stream()
+                                        .anyMatch(other -> Operands.anyMatch(
+                                                ((Output) other).expression(), ExpandedAggregates::isAggregate)))
                         || (!select.groupBy().isEmpty()
                                 && select.groupBy().stream()
                                         .allMatch(each -> each instanceof Query.GroupKeys keys

@@ -46,7 +46,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -59,13 +58,15 @@ import org.jspecify.annotations.Nullable;
  * opened over it, also if that fails.
  */
 final class OperatorOpener {
+    private static final IdentityHashMap<RowNode.Catalog, Set<AttributeValue>> NO_JOIN_KEYS = new IdentityHashMap<>();
+
     private final ReadContext context;
     private final @Nullable StepRows steps;
     private final SqlCatalog catalog;
     private final @Nullable ExecutedSubqueries subqueries;
 
     /** The keys that the joins above need of views of the catalog. */
-    private Map<RowNode.Catalog, Set<AttributeValue>> joinKeys = Map.of();
+    private IdentityHashMap<RowNode.Catalog, Set<AttributeValue>> joinKeys = NO_JOIN_KEYS;
 
     /**
      * Opens nodes.

@@ -47,7 +47,7 @@ public final class Comparisons {
             AttributeValue rightValue = right.evaluate(row, arguments);
             Integer order = order(left, leftValue, right, rightValue, arguments);
             if (order != null) {
-                return Truth.of(holds(comparator, order));
+                return Truth.of(comparator.holds(order));
             }
             refuseUnordered(comparator.symbol(), left, leftValue);
             refuseUnordered(comparator.symbol(), right, rightValue);
@@ -67,18 +67,6 @@ public final class Comparisons {
                 return Truth.FALSE;
             }
             return toLow != null && toHigh != null ? Truth.TRUE : Truth.UNKNOWN;
-        };
-    }
-
-    /** Whether a comparison holds, given the sign of left compared with right. */
-    public static boolean holds(Comparator comparator, int order) {
-        return switch (comparator) {
-            case EQUAL -> order == 0;
-            case NOT_EQUAL -> order != 0;
-            case LESS -> order < 0;
-            case LESS_OR_EQUAL -> order <= 0;
-            case GREATER -> order > 0;
-            case GREATER_OR_EQUAL -> order >= 0;
         };
     }
 

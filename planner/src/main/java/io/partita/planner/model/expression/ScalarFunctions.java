@@ -129,7 +129,7 @@ public enum ScalarFunctions implements ScalarFunction {
     /** A malformed pattern that is a constant is a mistake of the statement. */
     @Override
     public boolean canFail(List<Scalar> operands) {
-        return this == LIKE || this == ILIKE
+        return (this == LIKE || this == ILIKE)
                 ? operands.stream().skip(1).anyMatch(each -> !each.isConstant() || LookedUp.isIn(each))
                 : canFail();
     }

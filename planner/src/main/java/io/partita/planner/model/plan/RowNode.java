@@ -60,8 +60,12 @@ public sealed interface RowNode {
     /** One row with how many items there are; the engine counts where there is no remainder. */
     record Count(TableAccess access) implements RowNode {}
 
-    /** Distinct rows, in the order of their first appearance. */
-    record Distinct(RowNode input) implements RowNode {}
+    /**
+     * Distinct rows, in the order of their first appearance.
+     *
+     * @param share how many of them are expected for each row
+     */
+    record Distinct(RowNode input, double share) implements RowNode {}
 
     /** Constant rows: {@code SELECT 1}, VALUES. */
     record Constants(List<List<Scalar>> rows) implements RowNode {
@@ -196,9 +200,15 @@ public sealed interface RowNode {
      * @param sets GROUPING SETS: the places of the keys of each, the others are NULL in its groups; none for one set of
      *     all keys
      * @param runs functions of the keys by which the input is sorted, so that each run of equal rows is grouped by itself; or none
+     * @param share how many groups of one set are expected for each row
      */
     record Aggregate(
-            RowNode input, List<Scalar> keys, List<List<Integer>> sets, List<AggregateCall> calls, List<Scalar> runs)
+            RowNode input,
+            List<Scalar> keys,
+            List<List<Integer>> sets,
+            List<AggregateCall> calls,
+            List<Scalar> runs,
+            double share)
             implements RowNode {
         public Aggregate {
             keys = List.copyOf(keys);
@@ -208,7 +218,7 @@ public sealed interface RowNode {
 
         /** Groups of one set of all keys. */
         public Aggregate(RowNode input, List<Scalar> keys, List<AggregateCall> calls) {
-            this(input, keys, List.of(), calls, List.of());
+            this(input, keys, List.of(), calls, List.of(), 1);
         }
     }
 

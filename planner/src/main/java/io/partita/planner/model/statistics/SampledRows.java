@@ -2,6 +2,8 @@ package io.partita.planner.model.statistics;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -17,7 +19,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -158,19 +159,22 @@ public final class SampledRows {
             return null;
         }
         try {
+            ItemShape shape = new ItemShape(List.copyOf(attributes));
             return IntStream.range(0, size)
-                    .mapToObj(row -> scalar.evaluate(item(row, attributes), arguments))
+                    .mapToObj(row -> scalar.evaluate(item(row, shape), arguments))
                     .toList();
         } catch (QueryException leftToExecution) {
             return null;
         }
     }
 
-    private Item item(int row, Set<String> attributes) {
-        Map<String, AttributeValue> item = new HashMap<>();
-        attributes.forEach(name -> item.put(name, statistics.columns().get(name).get(row)));
-        item.values().removeIf(value -> !Truth.isKnown(value));
-        return Item.of(item);
+    private Item item(int row, ItemShape shape) {
+        @Nullable AttributeValue[] values = new AttributeValue[shape.size()];
+        for (int place = 0; place < values.length; place++) {
+            AttributeValue value = statistics.columns().get(shape.name(place)).get(row);
+            values[place] = Truth.isKnown(value) ? value : null;
+        }
+        return new ShapedItem(shape, values);
     }
 
     private @Nullable SortedValues sorted(Scalar compared, Arguments arguments) {

@@ -14,6 +14,7 @@ import io.partita.planner.optimize.algebra.conversion.LookedUpSubtrees;
 import io.partita.planner.optimize.algebra.conversion.RelationConversion;
 import io.partita.planner.optimize.algebra.conversion.RelationConversion.Converted;
 import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
+import io.partita.planner.optimize.algebra.decorrelation.SemiJoins;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
 import io.partita.planner.optimize.estimate.Estimator;
@@ -260,6 +261,14 @@ public final class RelationPlanner {
         return fallback == null ? where : SubqueryStrategy.ROW_BY_ROW;
     }
 
+    private RelNode withSemiJoins(RelNode tree) {
+        RelNode joined = estimator.isPlain() ? tree : tree.accept(new SemiJoins());
+        if (!joined.equals(tree)) {
+            estimator.noteDeparture();
+        }
+        return joined;
+    }
+
     private RelNode ready(RelNode tree) {
         RelBuilder builder = RelBuilders.FACTORY.create(cluster, null);
         return Rewrites.reduced(joined(tree, builder), builder, estimator);
@@ -272,7 +281,7 @@ public final class RelationPlanner {
      */
     private RelNode joined(RelNode tree, RelBuilder builder) {
         try {
-            return Decorrelation.decorrelate(Rewrites.correlated(tree), builder, readsOnce);
+            return Decorrelation.decorrelate(Rewrites.correlated(withSemiJoins(tree)), builder, readsOnce);
         } catch (RuntimeException failure) {
             throw failure instanceof QueryException || fallback != null
                     ? failure

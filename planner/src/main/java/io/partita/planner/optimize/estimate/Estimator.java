@@ -10,6 +10,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.CostModel;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.statistics.SampledRows;
 import java.util.HashMap;
@@ -144,6 +145,19 @@ public final class Estimator implements KnownValues {
         Set<Scalar> all = new HashSet<>(conjuncts);
         expressions.forEach(each -> all.add(ScalarFunctions.EQUAL.of(each, LookedUp.of(-1))));
         return Optional.ofNullable(sampled.get(table.name())).map(sample -> Math.max(1, sample.rows(all)));
+    }
+
+    /** How many different values some expressions have in the rows of a conjunction; empty if no sample tells. It asks for no sample. */
+    public Optional<Double> distinct(SqlTable table, List<Scalar> conjuncts, List<Scalar> expressions) {
+        return Optional.ofNullable(sampled.get(table.name()))
+                .flatMap(sample -> sample.distinct(Set.copyOf(conjuncts), expressions));
+    }
+
+    /** The same for each of these rows, or a guess. */
+    public double shareOfDistinct(SqlTable table, List<Scalar> conjuncts, List<Scalar> expressions) {
+        return distinct(table, conjuncts, expressions)
+                .map(values -> Math.min(1, values / sampled.get(table.name()).rows(Set.copyOf(conjuncts))))
+                .orElse(1 / Guesses.ROWS_OF_GROUP);
     }
 
     /** Whether a value that is looked up in a table may have far more rows than its estimate says. */

@@ -4,8 +4,10 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.path.CostModel;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.statistics.SampledRows;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -63,6 +65,16 @@ final class TableEstimates {
             return Math.min(1, rows(added) / rows(Set.of()));
         }
         return Math.min(1, rows(known(all)) / rows(known(given)) * shareOfUnknown(added, matching(given)));
+    }
+
+    /** If the sample has too few rows of the conjuncts, it counts the values of all rows. */
+    Optional<Double> distinct(Set<Scalar> conjuncts, List<Scalar> expressions) {
+        if (expressions.stream()
+                .anyMatch(each -> each.isVolatile() || LookedUp.isIn(each) || SubqueryFunction.isIn(each))) {
+            return Optional.empty();
+        }
+        return sample.variety(expressions, isBeyondSample(conjuncts) ? sample.all() : matching(conjuncts), arguments)
+                .map(SampledRows.Variety::distinct);
     }
 
     boolean isBeyondSample(Set<Scalar> conjuncts) {

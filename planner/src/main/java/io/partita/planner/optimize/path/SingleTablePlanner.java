@@ -54,8 +54,10 @@ public final class SingleTablePlanner {
         } else if (query.output() instanceof BoundQuery.Columns columns) {
             List<Scalar> outputs = normalForm.values(columns.scalars());
             return columns.distinct()
-                    ? bounds.cut(new RowNode.Distinct(new RowNode.Project(
-                            items(outputs, RowBounds.NONE, itemsOfDistinct(outputs, bounds)), outputs)))
+                    ? bounds.cut(new RowNode.Distinct(
+                            new RowNode.Project(
+                                    items(outputs, RowBounds.NONE, itemsOfDistinct(outputs, bounds)), outputs),
+                            estimator.shareOfDistinct(query.table(), conjuncts, outputs)))
                     : new RowNode.Project(items(outputs, bounds, bounds.read(taken)), outputs);
         }
         return new RowNode.AllAttributes(

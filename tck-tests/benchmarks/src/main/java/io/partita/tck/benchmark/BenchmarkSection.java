@@ -28,6 +28,7 @@ enum BenchmarkSection {
     PGBENCH,
     SYSBENCH,
     LOAD,
+    ANALYTICS,
     BULK,
     TENFOLD,
     IMPORTS,
@@ -96,6 +97,7 @@ enum BenchmarkSection {
             case PGBENCH -> new PgbenchRates(settings, report, directory).run();
             case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
             case LOAD -> new LoadAndReports(report, directory).run();
+            case ANALYTICS -> new FirstReports(report, directory).run();
             case BULK -> new BulkStatements(settings, report, directory).run();
             case TENFOLD -> new BulkGrowth(settings, report, directory).run();
             case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();

@@ -7,6 +7,8 @@ import io.partita.engine.api.item.Numbers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.time.Month;
+import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /** Reads attributes of one stored item after another as primitive values, without allocating. For one thread. */
@@ -22,6 +24,9 @@ public final class EncodedColumns {
     /** The number of words that {@link #copyWords} writes. */
     public static final int WORDS = 3;
 
+    private static final int DATE_LENGTH = 10;
+    private static final int[] DAYS =
+            Arrays.stream(Month.values()).mapToInt(Month::minLength).toArray();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long[] POWERS =
             LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
@@ -79,6 +84,71 @@ public final class EncodedColumns {
         return zeros >= 0 && zeros < POWERS.length && Math.abs(digits) < POWERS[POWERS.length - 1 - zeros]
                 ? digits * POWERS[zeros]
                 : NOT_FIXED;
+    }
+
+    public boolean isText(int place) {
+        return lengths[place] >= 2 && bytes[starts[place]] == ValueEncoding.STRING;
+    }
+
+    /** Where the bytes of a text begin, behind its tag and its length. */
+    private int textStart(int place) {
+        int at = starts[place] + 1;
+        while (bytes[at] < 0) {
+            at++;
+        }
+        return at + 1;
+    }
+
+    /** Compares a text with another one in UTF-8. */
+    public int compareText(int place, byte[] other) {
+        return Arrays.compareUnsigned(bytes, textStart(place), starts[place] + lengths[place], other, 0, other.length);
+    }
+
+    /** Whether a text begins with the first part, ends with the last one, and has the others between them. All are in UTF-8. */
+    public boolean hasParts(int place, byte[][] parts) {
+        int at = textStart(place);
+        byte[] last = parts[parts.length - 1];
+        int end = starts[place] + lengths[place] - last.length;
+        if (at + parts[0].length > end || !hasAt(at, parts[0]) || !hasAt(end, last)) {
+            return false;
+        }
+        at += parts[0].length;
+        for (int i = 1; i < parts.length - 1 && at <= end; i++) {
+            while (at + parts[i].length <= end && !hasAt(at, parts[i])) {
+                at++;
+            }
+            at += parts[i].length;
+        }
+        return at <= end;
+    }
+
+    private boolean hasAt(int at, byte[] part) {
+        int equal = 0;
+        while (equal < part.length && bytes[at + equal] == part[equal]) {
+            equal++;
+        }
+        return equal == part.length;
+    }
+
+    /** Returns a date such as {@code 2024-05-17} as 20240517, or {@link #NOT_FIXED} for any other value, and for a leap day. */
+    public long date(int place) {
+        int at = starts[place] + 2;
+        if (lengths[place] != 2 + DATE_LENGTH || !isText(place) || bytes[at + 4] != '-' || bytes[at + 7] != '-') {
+            return NOT_FIXED;
+        }
+        int century = twoDigits(at);
+        int year = twoDigits(at + 2);
+        int month = twoDigits(at + 5);
+        int day = twoDigits(at + 8);
+        return century >= 0 && year >= 0 && month >= 1 && month <= 12 && day >= 1 && day <= DAYS[month - 1]
+                ? ((century * 100L + year) * 100 + month) * 100 + day
+                : NOT_FIXED;
+    }
+
+    private int twoDigits(int at) {
+        int tens = bytes[at] - '0';
+        int ones = bytes[at + 1] - '0';
+        return tens >= 0 && tens <= 9 && ones >= 0 && ones <= 9 ? tens * 10 + ones : -1;
     }
 
     /** Copies the bytes of a value, padded with zeros, or returns false if they are too many. Values with the same words are equal. */

@@ -31,7 +31,7 @@ import java.util.Map;
  * </pre>
  */
 public final class ValueEncoding {
-    private static final int STRING = 1;
+    static final int STRING = 1;
     static final int NUMBER = 2;
     private static final int BINARY = 3;
     private static final int TRUE = 4;

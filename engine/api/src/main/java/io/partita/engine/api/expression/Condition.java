@@ -90,6 +90,18 @@ public sealed interface Condition {
         public String symbol() {
             return symbol;
         }
+
+        /** Whether it holds, given the sign of the left operand compared with the right one. */
+        public boolean holds(int order) {
+            return switch (this) {
+                case EQUAL -> order == 0;
+                case NOT_EQUAL -> order != 0;
+                case LESS -> order < 0;
+                case LESS_OR_EQUAL -> order <= 0;
+                case GREATER -> order > 0;
+                case GREATER_OR_EQUAL -> order >= 0;
+            };
+        }
     }
 
     static Condition equal(Operand left, AttributeValue right) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ final class ById<T> {
 
     /** Without some ids, and then with further values. */
     ById<T> after(Iterable<Integer> removed, Map<Integer, T> added) {
-        SortedSet<Integer> changed = new TreeSet<>(added.keySet());
+        NavigableSet<Integer> changed = new TreeSet<>(added.keySet());
         removed.forEach(changed::add);
         int[] nextIds = new int[ids.length + added.size()];
         T[] nextValues = Arrays.copyOf(values, nextIds.length);

@@ -6,7 +6,6 @@ import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
-import io.partita.planner.model.expression.Comparisons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -44,7 +43,7 @@ final class BooleanOrder {
     }
 
     private static boolean holds(Comparator comparator, boolean left, boolean right) {
-        return Comparisons.holds(comparator, Boolean.compare(left, right));
+        return comparator.holds(Boolean.compare(left, right));
     }
 
     private static Condition among(Operand operand, Predicate<Boolean> wanted) {

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.inspect.forecast;
 
-import io.partita.planner.model.path.CostModel;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 
@@ -15,9 +14,6 @@ public record Amount(double least, double expected, double most) {
     public static final Amount ZERO = of(0);
     static final Amount ONE = of(1);
 
-    /** The share of rows that a condition keeps. */
-    static final Amount FILTERED = new Amount(0, 1.0 / CostModel.FILTER, 1);
-
     private static final int TRUSTED_FACTOR = 3;
 
     public Amount {
@@ -31,6 +27,11 @@ public record Amount(double least, double expected, double most) {
 
     static Amount guess(double expected) {
         return new Amount(0, expected, Double.POSITIVE_INFINITY);
+    }
+
+    /** A part of some rows. */
+    static Amount share(double expected) {
+        return new Amount(0, expected, 1);
     }
 
     /** Whether the real number may be off by more than a factor of 3. The difference between none and one does not count. */

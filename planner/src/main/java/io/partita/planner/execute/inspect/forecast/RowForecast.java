@@ -7,6 +7,7 @@ import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
@@ -15,9 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a tree of row nodes as its execution would: the number of wanted rows goes down, and rows and costs come up. */
+/** Follows a tree of row nodes as its execution would: the number of wanted rows goes down, and rows and costs come up. It adds bounds to what the planner expects. */
 final class RowForecast {
     private static final Amount SOME = Amount.guess(Estimate.SPREAD_VALUES);
+    private static final Amount QUALIFYING = Amount.share(Guesses.QUALIFYING_SHARE);
 
     private final AccessForecast accesses;
     private final GivenValues values;
@@ -61,7 +63,7 @@ final class RowForecast {
         } else if (node instanceof RowNode.Aggregate aggregate) {
             return aggregate.runs().isEmpty()
                     ? grouped(aggregate)
-                    : multiplied(aggregate.input(), Amount.FILTERED, wanted);
+                    : multiplied(aggregate.input(), Amount.share(aggregate.share()), wanted);
         } else if (node instanceof RowNode.Qualify qualify) {
             return qualify.ends()
                     ? of(
@@ -72,11 +74,11 @@ final class RowForecast {
                                                     .get(1),
                                             SOME)
                                     .orLess())
-                    : multiplied(qualify.input(), Amount.FILTERED, wanted);
+                    : multiplied(qualify.input(), QUALIFYING, wanted);
         } else if (node instanceof RowNode.Distinct distinct) {
-            return multiplied(distinct.input(), Amount.FILTERED, wanted);
+            return multiplied(distinct.input(), Amount.share(distinct.share()), wanted);
         } else if (node instanceof RowNode.Unnest unnest) {
-            return multiplied(unnest.input(), SOME, wanted);
+            return multiplied(unnest.input(), Amount.guess(Guesses.elements(unnest.collection())), wanted);
         } else if (node instanceof RowNode.OnlyIf onlyIf) {
             return of(onlyIf.input(), wanted.times(values.truth(onlyIf.conditions())));
         } else if (node instanceof RowNode.Constants constants) {
@@ -109,7 +111,7 @@ final class RowForecast {
                     .plus(ofOuterRow(recursion.step(), Amount.ALL).times(SOME));
         } else if (node instanceof RowNode.Held held) {
             Flow all = of(held.input(), Amount.ALL).kept();
-            return held.keys().isEmpty() ? all : all.keeping(all.rows().times(Amount.FILTERED));
+            return held.keys().isEmpty() ? all : all.keeping(all.rows().times(Amount.share(1 / Guesses.ROWS_OF_GROUP)));
         } else if (node instanceof RowNode.CommonUse use) {
             return common(use.number(), wanted);
         } else if (node instanceof RowNode.WithSubqueries with) {
@@ -137,7 +139,9 @@ final class RowForecast {
         Flow input = of(aggregate.input(), Amount.ALL);
         Amount groups = aggregate.keys().isEmpty()
                 ? Amount.ONE
-                : input.rows().times(Amount.FILTERED).atLeast(input.rows().atMost(Amount.ONE));
+                : input.rows()
+                        .times(Amount.share(aggregate.share()))
+                        .atLeast(input.rows().atMost(Amount.ONE));
         return input.yielding(
                 groups.times(Amount.of(Math.max(1, aggregate.sets().size()))));
     }
@@ -177,7 +181,7 @@ final class RowForecast {
         Amount partners = condition == null ? candidates : candidates.orLess();
         return switch (kind) {
             case SEMI -> partners.atMost(Amount.ONE);
-            case ANTI -> Amount.FILTERED;
+            case ANTI -> QUALIFYING;
             case LEFT, FULL -> partners.atLeast(Amount.ONE);
             case INNER, RIGHT -> partners;
         };

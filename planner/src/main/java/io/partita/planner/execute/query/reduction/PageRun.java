@@ -5,6 +5,9 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.reduction.ColumnPage;
+import io.partita.engine.api.reduction.ColumnTest;
+import io.partita.engine.api.reduction.ColumnTest.Verdict;
+import io.partita.engine.api.reduction.ColumnTests;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
@@ -48,7 +51,7 @@ final class PageRun {
 
     /** Of the heap, for rows and groups. A scan has several pages at a time, so a small heap takes less. */
     private static final long MOST_HELD_BYTES =
-            Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 32);
+            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private static final int ITEMS_BETWEEN_CHECKS = 64;
 
@@ -75,6 +78,11 @@ final class PageRun {
     private Runnable ending = () -> {};
     private long rowBytes;
     private @Nullable ColumnSummary overColumns;
+
+    /** The first step and the summary, as far as they work on stored bytes. */
+    private @Nullable ColumnTest firstTest;
+
+    private @Nullable BooleanSupplier primitives;
 
     /** Prepares the part of a summary that works on stored bytes. */
     private interface ColumnSummary {
@@ -153,12 +161,11 @@ final class PageRun {
 
     /** @param mayGoOn is asked now and then */
     PageResult run(Iterator<Item> items, BooleanSupplier mayGoOn) {
-        BooleanSupplier primitives = null;
         for (long round = 1; items.hasNext(); round++) {
             if (round == LONG_PAGE && items instanceof ColumnPage page) {
-                primitives = primitives(page);
+                prepare(page);
             }
-            if (primitives == null || !addBatch((ColumnPage) items, primitives)) {
+            if ((firstTest == null && primitives == null) || !addBatch((ColumnPage) items)) {
                 add(new ItemRow(items.next()));
             }
             if (rowBytes >= MOST_ROW_BYTES
@@ -171,17 +178,23 @@ final class PageRun {
         return new PageResult(LongStream.of(counts).boxed().toList(), rows);
     }
 
-    /** Returns null unless the plan groups or sorts, and its steps only pass attributes on. */
-    private @Nullable BooleanSupplier primitives(ColumnPage page) {
-        EncodedColumns stored = overColumns == null ? null : page.columns();
-        if (stored == null) {
-            return null;
+    private void prepare(ColumnPage page) {
+        EncodedColumns stored = page.columns();
+        if (stored != null) {
+            firstTest = !steps.isEmpty() && steps.get(0) instanceof Keeping first
+                    ? new EncodedPredicate(new ColumnTests(stored), arguments).test(first.predicate())
+                    : null;
+            primitives = overColumns == null ? null : primitives(stored);
         }
+    }
+
+    /** Returns null unless the steps after the first test only pass attributes on. */
+    private @Nullable BooleanSupplier primitives(EncodedColumns stored) {
         ToIntFunction<Scalar> places = scalar -> SourceName.strip(scalar) instanceof Scalar.Attribute attribute
                         && attribute.path().isTopLevel()
                 ? stored.shape().placeOf(attribute.path().attribute())
                 : -1;
-        for (RowStep step : steps) {
+        for (RowStep step : steps.subList(firstTest == null ? 0 : 1, steps.size())) {
             int[] passed = step instanceof Computing computing
                     ? computing.outputs().stream().mapToInt(places).toArray()
                     : null;
@@ -194,13 +207,21 @@ final class PageRun {
     }
 
     /** Takes items without decoding them, and returns false if it has stopped before one that has to be decoded. */
-    private boolean addBatch(ColumnPage page, BooleanSupplier primitives) {
+    private boolean addBatch(ColumnPage page) {
         int taken = 0;
-        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek() && primitives.getAsBoolean(); taken++) {
+        int kept = 0;
+        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek(); taken++) {
+            Verdict verdict = firstTest == null ? Verdict.TRUE : firstTest.test();
+            if (verdict == Verdict.TRUE && primitives != null && primitives.getAsBoolean()) {
+                kept++;
+            } else if (verdict != Verdict.FALSE) {
+                break;
+            }
             page.skip();
         }
-        for (int i = 0; i < counts.length; i++) {
-            counts[i] += taken;
+        counts[0] += taken;
+        for (int i = 1; i < counts.length; i++) {
+            counts[i] += kept;
         }
         return taken == PRIMITIVE_BATCH || !page.hasNext();
     }

@@ -6,16 +6,21 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Cardinality;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.optimize.algebra.node.AggregateOperator;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.calcite.rel.core.Aggregate;
 
 /** Turns groups into our own nodes. */
@@ -43,7 +48,7 @@ final class GroupConversion {
                 keys.isEmpty() && read instanceof ConvertedRelation.Leaf leaf ? leaves.first(leaf, calls) : null;
         boolean needsAnyRow = needsAnyRow(aggregate, part);
         ConvertedRelation.Rows input = first == null ? leaves.some(read, needsAnyRow ? Long.valueOf(1) : null) : first;
-        double groups = keys.isEmpty() ? 1 : Math.max(1, input.rows() / RelationConversion.GROUP);
+        double groups = Math.max(1, Math.min(input.rows(), groups(aggregate, part, input.rows())));
         return new ConvertedRelation.Rows(
                 new RowNode.Aggregate(
                         needsAnyRow ? anyRow(input.node()) : input.node(),
@@ -52,10 +57,30 @@ final class GroupConversion {
                         calls,
                         OrderedJoins.over(order, part.fields()).stream()
                                 .map(SortTerm::value)
-                                .toList()),
+                                .toList(),
+                        groups / Math.max(1, input.rows())),
                 ConvertedRelation.columns(keys.size() + calls.size()),
                 groups,
                 input.units());
+    }
+
+    /** The keys of one table may depend on each other. Those of different tables are taken to be independent. */
+    private double groups(Aggregate aggregate, ConvertedRelation input, double rows) {
+        Map<ItemsRel, List<Scalar>> keys = new LinkedHashMap<>();
+        double guess = rows / Guesses.ROWS_OF_GROUP;
+        for (int key : aggregate.getGroupSet()) {
+            Optional<ColumnOrigin> origin = ColumnOrigin.of(aggregate.getInput(), key);
+            if (origin.isPresent()) {
+                keys.computeIfAbsent(origin.get().table(), absent -> new ArrayList<>())
+                        .add(origin.get().value());
+            } else if (!input.fields().get(key).isConstant()) {
+                return guess;
+            }
+        }
+        return keys.entrySet().stream()
+                .map(each -> leaves.distinct(each.getKey(), each.getValue()))
+                .reduce(Optional.of(1.0), (one, other) -> one.flatMap(first -> other.map(second -> first * second)))
+                .orElse(guess);
     }
 
     static boolean needsAnyRow(Aggregate aggregate, ConvertedRelation input) {

@@ -99,9 +99,12 @@ final class JoinConversion {
         double rows = Math.max(
                 1,
                 there.rows()
-                        * (kind == JoinKind.INNER || kind == JoinKind.SEMI
-                                ? lookup.partners()
-                                : Math.max(1, lookup.partners())));
+                        * switch (kind) {
+                            case INNER -> lookup.partners();
+                            case SEMI -> Math.min(1, lookup.partners());
+                            case ANTI -> 1;
+                            case LEFT, RIGHT, FULL -> Math.max(1, lookup.partners());
+                        });
         return joined(kind, node, width, found, rows, there.units() + there.rows() * lookup.units());
     }
 
@@ -180,8 +183,9 @@ final class JoinConversion {
                 condition.keys(left.fields(), right.fields()),
                 further(condition, leftWidth + rightWidth),
                 expected == null ? 1 : expected / Math.max(1, left.rows()));
-        double rows =
-                condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
+        double rows = kind == JoinKind.SEMI || kind == JoinKind.ANTI
+                ? left.rows()
+                : condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
         return joined(
                 kind,
                 node,

@@ -10,7 +10,9 @@ import io.partita.planner.optimize.algebra.node.RexTranslation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -29,6 +31,9 @@ final class JoinOrder {
     /** So many tables have 2^n subsets, each with the cheapest order of its own. */
     private static final int MAX_EXHAUSTIVE = 8;
 
+    /** From so many tables on, it pays to find a greedy order first, and to extend no subset that costs more. */
+    private static final int MIN_BOUNDED = 6;
+
     /** What a row on its way costs, in read units: much less than reading it, but cross products add up. */
     private static final double ROW_UNITS = 0.01;
 
@@ -43,6 +48,7 @@ final class JoinOrder {
     /** For each part the conjuncts that read it and other parts. */
     private final List<List<Link>> links = new ArrayList<>();
 
+    private final EqualColumns equalColumns;
     private final JoinConversion joins;
     private final LeafAccess leaves;
 
@@ -62,6 +68,7 @@ final class JoinOrder {
         this.conjuncts = conjuncts;
         this.joins = joins;
         this.leaves = leaves;
+        this.equalColumns = new EqualColumns(leaves.estimator().hasSamples() ? conjuncts : List.of());
         List<Integer> starts = new ArrayList<>();
         int start = 0;
         for (ConvertedRelation part : parts) {
@@ -156,9 +163,12 @@ final class JoinOrder {
         for (int i = 0; i < parts.size(); i++) {
             best[1 << i] = single(i);
         }
+        State bound = parts.size() >= MIN_BOUNDED && leaves.estimator().hasSamples() ? greedy() : null;
+        best[all - 1] = bound == null ? best[all - 1] : bound;
         for (int members = 1; members < all; members++) {
             State state = best[members];
-            for (int i : state == null ? List.<Integer>of() : candidates(state)) {
+            boolean isHopeless = state == null || (bound != null && state.cost() >= bound.cost());
+            for (int i : isHopeless ? List.<Integer>of() : candidates(state)) {
                 State joined = join(state, i);
                 State known = best[members | 1 << i];
                 best[members | 1 << i] = known == null ? joined : cheaper(known, joined);
@@ -184,13 +194,19 @@ final class JoinOrder {
     }
 
     private State greedy() {
+        Map<ImmutableBitSet, Double> costs = new HashMap<>();
         State best = null;
         for (int i : firstParts()) {
             State state = single(i);
-            while (state.members().cardinality() < parts.size()) {
-                state = cheapestStep(state);
+            // An order is given up once it costs more than a whole one, or than another order of the same parts.
+            while (state != null && state.members().cardinality() < parts.size()) {
+                State next = cheapestStep(state);
+                boolean isBeaten = best != null
+                        && next.cost() >= Math.min(best.cost(), costs.getOrDefault(next.members(), best.cost()));
+                costs.merge(next.members(), next.cost(), Math::min);
+                state = isBeaten ? null : next;
             }
-            best = best == null || state.cost() < best.cost() ? state : best;
+            best = state == null ? best : state;
         }
         return Objects.requireNonNull(best);
     }
@@ -233,7 +249,9 @@ final class JoinOrder {
 
     private boolean isConnected(State state, int part) {
         List<RexNode> applying = applying(state, part);
-        if (applying.isEmpty()) {
+        if (!implied(state, part).isEmpty()) {
+            return true;
+        } else if (applying.isEmpty()) {
             return false;
         }
         List<Integer> columns = columns(state, part);
@@ -268,7 +286,24 @@ final class JoinOrder {
                 equalities.add(equality);
             }
         }
+        for (Equality implied : implied(state, part)) {
+            if (equalities.stream().noneMatch(written -> written.right() == implied.right())) {
+                equalities.add(implied);
+            }
+        }
         return new JoinCondition(equalities, further.isEmpty() ? null : fields -> predicate(further, columns, fields));
+    }
+
+    /** An equality for each column of a part whose class has a column among the joined ones. */
+    private List<Equality> implied(State state, int part) {
+        List<Equality> implied = new ArrayList<>();
+        for (int field = 0; field < parts.get(part).fields().size(); field++) {
+            int place = equalColumns.placeOfEqual(offsets.get(part) + field, state.columns());
+            if (place >= 0) {
+                implied.add(new Equality(place, field, false));
+            }
+        }
+        return implied;
     }
 
     private State joined(State state, int part, ConvertedRelation.Rows joined) {

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Cardinality;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.plan.AggregateCall;
@@ -230,6 +231,11 @@ public final class LeafAccess {
         return estimator.share(items.source().table(), simplified(items.source(), items.conjuncts()));
     }
 
+    /** How many different values some expressions have in the items that meet the conditions of a table; empty without statistics. */
+    Optional<Double> distinct(ItemsRel items, List<Scalar> expressions) {
+        return estimator.distinct(items.source().table(), simplified(items.source(), items.conjuncts()), expressions);
+    }
+
     /** How many of the qualifying items have one value of some terms. */
     double rowsOfRun(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
         return estimator
@@ -237,7 +243,7 @@ public final class LeafAccess {
                         leaf.items().source().table(),
                         conjuncts(leaf),
                         terms.stream().map(SortTerm::value).toList())
-                .orElse(RelationConversion.GROUP);
+                .orElse(Guesses.ROWS_OF_GROUP);
     }
 
     /** The path to the items that satisfy these conjuncts too. */

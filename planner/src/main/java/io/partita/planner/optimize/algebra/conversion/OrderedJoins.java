@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -153,7 +155,7 @@ final class OrderedJoins {
 
     private ConvertedRelation.@Nullable Rows table(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
         if (takesAnyOrder) {
-            first = isFiltered ? null : leaves.some(leaf, limit);
+            first = isFiltered ? null : firstRows(leaf);
             return first;
         }
         double perRow = (isFiltered ? FILTER : 1) / keptShare * (isGrouped ? leaves.rowsOfRun(leaf, terms) : 1);
@@ -162,6 +164,17 @@ final class OrderedJoins {
         first = ordered.rows();
         presorted = ordered.presorted();
         return presorted == 0 ? null : first;
+    }
+
+    /** A scan reads whole pages, so the first rows of an ordered primary key may cost much less. */
+    private ConvertedRelation.Rows firstRows(ConvertedRelation.Leaf leaf) {
+        ConvertedRelation.Rows any = leaves.some(leaf, limit);
+        String key =
+                leaf.items().source().table().definition().key().partition().name();
+        LeafAccess.Ordered byKey = leaves.orderedByValue(
+                leaf, List.of(), List.of(new SortTerm(new Scalar.Attribute(Path.of(key)), true, false)), (long)
+                        Math.ceil(Objects.requireNonNull(limit) / keptShare));
+        return byKey.presorted() > 0 && byKey.rows().units() < any.units() ? byKey.rows() : any;
     }
 
     private ConvertedRelation.@Nullable Rows groups(Aggregate aggregate, List<SortTerm> terms) {

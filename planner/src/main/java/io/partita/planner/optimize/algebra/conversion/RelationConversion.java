@@ -5,7 +5,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
-import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
@@ -44,12 +44,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the tree of a query over any number of tables into our own nodes. */
 public final class RelationConversion {
-    /** A condition that is left above a join or a group keeps one row in so many; assumed. */
-    private static final double QUALIFYING = 4;
-
-    /** So many rows make a group; assumed. */
-    static final double GROUP = 10;
-
     private final LeafAccess leaves;
     private final JoinConversion joins;
     private final UnionConversion unions;
@@ -141,7 +135,7 @@ public final class RelationConversion {
         return new ConvertedRelation.Rows(
                 new RowNode.Unnest(input.node(), width, collection, unnest.isOuter()),
                 ConvertedRelation.columns(width + 2),
-                input.rows() * GeneratedSeries.size(collection, GROUP),
+                input.rows() * Guesses.elements(collection),
                 input.units());
     }
 
@@ -200,7 +194,7 @@ public final class RelationConversion {
         return new ConvertedRelation.Rows(
                 new RowNode.Qualify(narrowed(input.node(), predicate), predicate),
                 input.fields(),
-                Math.max(1, input.rows() / QUALIFYING),
+                Math.max(1, input.rows() * Guesses.QUALIFYING_SHARE),
                 input.units());
     }
 

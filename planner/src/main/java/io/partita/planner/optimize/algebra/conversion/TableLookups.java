@@ -15,6 +15,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -172,9 +173,17 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
         return leaves.choose(leaf, conjuncts).estimate().rows();
     }
 
+    /** One value for a column is enough to look it up, and the join tests the others. */
     private static List<Scalar.Call> equalities(ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        return condition.equalities().stream()
-                .filter(each -> !each.nullsMatch())
+        BitSet given = new BitSet();
+        List<JoinCondition.Equality> first = new ArrayList<>();
+        for (JoinCondition.Equality each : condition.equalities()) {
+            if (!each.nullsMatch() && !given.get(each.right())) {
+                given.set(each.right());
+                first.add(each);
+            }
+        }
+        return first.stream()
                 .map(each -> new Scalar.Call(
                         ScalarFunctions.EQUAL,
                         List.of(leaf.fields().get(each.right()), new Scalar.Column(each.left()))))

@@ -32,13 +32,17 @@ import org.apache.calcite.util.ImmutableBitSet;
  * that can fail to rows that the join has kept from it.
  */
 final class OuterJoins {
-    private static final Rejection NONE = nulls -> false;
+    private static final Rejection NONE = OuterJoins::keepsAll;
 
     /** Tests whether the steps above a node drop each of its rows in which these columns are NULL. */
     @FunctionalInterface
     private interface Rejection extends Predicate<ImmutableBitSet> {}
 
     private OuterJoins() {}
+
+    private static boolean keepsAll(ImmutableBitSet nulls) {
+        return false;
+    }
 
     /** Returns the tree itself if all its joins stay as they are. */
     static RelNode simplified(RelNode tree) {

@@ -71,8 +71,11 @@ public final class Rewrites {
     /** Moves conditions down to the tables, and drops the columns that are not needed. */
     public static RelNode reduced(RelNode tree, RelBuilder builder, Estimator estimator) {
         RelNode written = trimmed(run(CONDITIONS, tree), builder);
-        RelNode simple =
-                estimator.isPlain() ? written : new UnusedJoins(estimator).dropped(OuterJoins.simplified(written));
+        RelNode simple = estimator.isPlain()
+                ? written
+                : new UnusedJoins(estimator)
+                        .dropped(OuterJoins.simplified(written))
+                        .accept(new SplitFilters());
         if (!simple.equals(written)) {
             estimator.noteDeparture();
             simple = trimmed(run(CONDITIONS, simple), builder);

@@ -148,7 +148,7 @@ class RelationalPlansTest {
                         new RowNode.Compute(window, List.of(column(2), column(3))),
                         new RowNode.Compute(
                                 new RowNode.Unnest(items("b"), 2, column(0), true), List.of(column(2), column(3)))));
-        assertThat(steps(new RowNode.Distinct(union), 2))
+        assertThat(steps(new RowNode.Distinct(union, 1), 2))
                 .containsExactly(
                         "Distinct",
                         "  Union all",

@@ -13,6 +13,7 @@ import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
@@ -88,6 +89,20 @@ final class PageRunTest {
         assertThat(result.counts()).containsExactly((long) ITEMS, (long) ITEMS);
         assertThat(result.rows()).hasSize(10).extracting(row -> row.get("1")).containsOnly(AttributeValue.of(400));
         assertThat(page.decoded).isEqualTo(127 + 10);
+    }
+
+    @Test
+    void aConditionOnTextDecodesOnlyTheRowsThatItKeeps() {
+        Scalar like = ScalarFunctions.LIKE.of(
+                new Scalar.Attribute(Path.of("region")), new Scalar.Constant(AttributeValue.of("r%n 9")));
+        CountingPage page = new CountingPage(position -> position);
+
+        PageResult result = new PageRun(
+                        new PagePlan(List.of(new PagePlan.Keeping(like)), new PagePlan.AllRows()), Arguments.NONE)
+                .run(page, () -> true);
+
+        assertThat(result.counts()).containsExactly((long) ITEMS, ITEMS / 10L);
+        assertThat(page.decoded).isEqualTo(127 + ITEMS / 10 - 12);
     }
 
     @ParameterizedTest

@@ -5,13 +5,18 @@ import io.trino.tpch.TpchColumn;
 import io.trino.tpch.TpchColumnType;
 import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
+import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -74,6 +79,22 @@ public final class TpchTables {
                         .map(column -> String.format(form, "by_" + column, entry.getKey(), column)))
                 .sorted()
                 .toList();
+    }
+
+    /** Writes the rows of each table into a file of a directory, with a bar between their values. Returns the files by the names of the tables. */
+    public static Map<String, Path> write(Path directory, double scale) throws IOException {
+        Map<String, Path> files = new LinkedHashMap<>();
+        for (TpchTable<?> table : TpchTable.getTables()) {
+            Path file = directory.resolve(table.getTableName() + ".tbl");
+            try (Writer lines = Files.newBufferedWriter(file)) {
+                for (TpchEntity row : table.createGenerator(scale, 1, 1)) {
+                    String line = row.toLine();
+                    lines.append(line, 0, line.length() - 1).append('\n');
+                }
+            }
+            files.put(table.getTableName(), file);
+        }
+        return files;
     }
 
     /** Puts all rows of all tables into a database, whose transactions are finished. */

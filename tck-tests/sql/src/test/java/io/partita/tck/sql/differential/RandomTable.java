@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param rows literals by column, {@code NULL} where there is nothing
  */
 record RandomTable(int number, List<Atom> columns, List<String> key, List<String> indexed, List<List<String>> rows) {
-    static final String INDEX = "by_other";
 
     /** The column of whole numbers, which only some references have. */
     private static final String WHOLE = "i";
@@ -134,7 +133,7 @@ record RandomTable(int number, List<Atom> columns, List<String> key, List<String
             String keys =
                     indexed.stream().map(each -> each + role(indexed, each)).collect(Collectors.joining(", "));
             String projection = number == 1 ? "KEYS" : "ALL";
-            elements.add("GLOBAL INDEX " + INDEX + " (" + keys + ") PROJECTION " + projection);
+            elements.add("GLOBAL INDEX " + name() + "_by_other (" + keys + ") PROJECTION " + projection);
         }
         return "CREATE TABLE " + name() + " (" + String.join(", ", elements) + ")";
     }

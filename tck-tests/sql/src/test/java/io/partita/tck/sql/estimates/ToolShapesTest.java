@@ -28,7 +28,17 @@ class ToolShapesTest {
     private static final Pattern VALUE = Pattern.compile("\\{(\\d+|'[^']*')}");
     private static final Set<String> NEED_STATISTICS = Set.of("limits", "estimates");
 
-    private record Shape(String section, String rows, long mostItems, String text) {}
+    /** Amazon has no ordered keys, so it scans for a range however that is written. */
+    private static final Pattern NEEDS_ORDER = Pattern.compile(" (<|>=|BETWEEN|LIKE|ORDER BY mail)");
+
+    private record Shape(String section, String rows, long mostItems, String text) {
+        Shape atAmazon() {
+            return NEED_STATISTICS.contains(section)
+                            || NEEDS_ORDER.matcher(text).find()
+                    ? new Shape(section, rows, Long.MAX_VALUE, text)
+                    : this;
+        }
+    }
 
     private record Answer(String rows, long items) {}
 
@@ -118,11 +128,7 @@ class ToolShapesTest {
     void atAmazon() throws IOException, SQLException {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
                 Client client = shop(amazon.url() + "&atomicStatements=false")) {
-            check(
-                    client,
-                    shapes().stream()
-                            .filter(shape -> !NEED_STATISTICS.contains(shape.section()))
-                            .toList());
+            check(client, shapes().stream().map(Shape::atAmazon).toList());
         }
     }
 
@@ -146,6 +152,25 @@ class ToolShapesTest {
         query.setObject(2, agent);
         query.setObject(3, agent);
         return answer(query);
+    }
+
+    @Test
+    void twoTablesAreJoinedBeforeTheOneThatConnectsThem() throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:?" + Shop.PROPERTIES).script("""
+                CREATE TABLE award (id INT PRIMARY KEY, film INT)
+                CREATE TABLE role (id INT PRIMARY KEY, film INT)
+                CREATE TABLE film (id INT PRIMARY KEY, made INT)
+                CREATE INDEX ON role (film)
+                INSERT INTO award SELECT g, 5 * g FROM generate_series(1, 20) g
+                INSERT INTO role SELECT g, g % 100 + 1 FROM generate_series(1, 5000) g
+                INSERT INTO film SELECT g, g % 20 FROM generate_series(1, 9000) g
+                """)) {
+            String query =
+                    "SELECT count(*) FROM award a JOIN role r ON r.film = a.film JOIN film f ON f.id = r.film WHERE f.made = 5";
+
+            assertThat(client.run(query)).containsExactly("250");
+            assertThat(client.items(query)).isEqualTo(20 + 20 + 250);
+        }
     }
 
     @Test

@@ -49,6 +49,19 @@ final class PrimitiveReportsTest {
             "'1234567890123456789012'",
             "'1234567890123456789013'",
             "'12345678901234567890123'");
+    private static final List<String> TIMES = List.of(
+            "'2024-02-28'",
+            "'2024-02-29'",
+            "'2024-03-01'",
+            "'2023-02-29'",
+            "'2024-13-01'",
+            "'2024-03-0x'",
+            "'2024-02-28T10:00:00'",
+            "'2024-03-01T00:00:00'",
+            "'0001-01-01'",
+            "1709251200",
+            "NULL",
+            "MISSING");
     private static final List<String> QUERIES = List.of(
             "SELECT k, COUNT(*), COUNT(n), SUM(n), AVG(m), MIN(n), MAX(m) FROM $ GROUP BY k",
             "SELECT n, g, COUNT(k), SUM(m), MAX(id) FROM $ GROUP BY n, g",
@@ -66,7 +79,19 @@ final class PrimitiveReportsTest {
             "SELECT id FROM $ WHERE n > 0 AND n < 1",
             "SELECT id FROM $ WHERE n >= -0.0001 AND m BETWEEN 1 AND 100",
             "SELECT id FROM $ WHERE n > 99999999999999 OR m < 0",
-            "SELECT id FROM $ WHERE k >= 1 AND n <> 1");
+            "SELECT id FROM $ WHERE k >= 1 AND n <> 1",
+            "SELECT id FROM $ WHERE k IN ('', 'ünï', 1) AND NOT n BETWEEN 0 AND 2.5",
+            "SELECT id FROM $ WHERE k > '1234567' OR note = 'xxx'",
+            "SELECT id FROM $ WHERE NOT (k <> 'a' AND g < 30)",
+            "SELECT id FROM $ WHERE k LIKE 'ü%' OR k LIKE '%567%'",
+            "SELECT g, COUNT(*), SUM(n) FROM $ WHERE k LIKE '12%90%1%3' GROUP BY g",
+            "SELECT COUNT(*) FROM $ WHERE k NOT LIKE '1%1' AND note LIKE '%xxxx%xxxx%'",
+            "SELECT id FROM $ WHERE k LIKE '%ï' OR g > 38 OR k LIKE '_'",
+            "SELECT id FROM $ WHERE d > DATE '2024-02-28'",
+            "SELECT id FROM $ WHERE d <= TIMESTAMP '2024-02-28 09:00:00' ORDER BY g, id LIMIT 90",
+            "SELECT COUNT(*), SUM(n) FROM $ WHERE d >= TIMESTAMP '2024-02-28 00:00:00.5' AND d <> DATE '2024-02-29'",
+            "SELECT id FROM $ WHERE d BETWEEN DATE '2024-02-29' AND DATE '2024-03-01'",
+            "SELECT id FROM $ WHERE d < e OR NOT d <> e");
 
     private final Random random = new Random(Seeds.one());
 
@@ -75,9 +100,16 @@ final class PrimitiveReportsTest {
     }
 
     private String item(int id) {
-        return "{'p': 1, 'id': %d, 'k': %s, 'g': %d, 'n': %s, 'note': '%s', 'big': 99999999999999, 'm': %s}"
+        return "{'p': 1, 'id': %d, 'k': %s, 'g': %d, 'n': %s, 'note': '%s', 'big': 99999999999999, 'm': %s, 'd': %s, 'e': %s}"
                 .formatted(
-                        id, any(KEYS), random.nextInt(40), any(NUMBERS), "x".repeat(random.nextInt(140)), any(NUMBERS))
+                        id,
+                        any(KEYS),
+                        random.nextInt(40),
+                        any(NUMBERS),
+                        "x".repeat(random.nextInt(140)),
+                        any(NUMBERS),
+                        any(TIMES),
+                        any(TIMES))
                 .replaceAll(", '\\w': MISSING", "");
     }
 
@@ -97,7 +129,7 @@ final class PrimitiveReportsTest {
     void groupsFiltersAndSortsAgreeOnValuesOfEveryKind() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow");
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE facts (p NUMBER PARTITION KEY, id NUMBER SORT KEY)");
+            statement.execute("CREATE TABLE facts (p NUMBER PARTITION KEY, id NUMBER SORT KEY, d DATE, e DATE)");
             for (int id = 0; id < 2_000; id += 100) {
                 statement.execute(IntStream.range(id, id + 100)
                         .mapToObj(this::item)
@@ -109,7 +141,7 @@ final class PrimitiveReportsTest {
                         .isNotEmpty()
                         .isEqualTo(rows(
                                 statement,
-                                "WITH decoded AS MATERIALIZED (SELECT id, k, g, n, m, note, big FROM facts) "
+                                "WITH decoded AS MATERIALIZED (SELECT id, k, g, n, m, note, big, d, e FROM facts) "
                                         + query.replace("$", "decoded")));
             }
         }

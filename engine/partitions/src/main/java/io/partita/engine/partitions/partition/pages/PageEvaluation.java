@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ final class PageEvaluation implements ColumnPage {
 
     private boolean hasEnded;
     private @Nullable EncodedColumns columns;
-    private @Nullable NumberFilter numbers;
+    private @Nullable Predicate<Item> compiled;
 
     PageEvaluation(
             PageRequest request,
@@ -140,9 +141,9 @@ final class PageEvaluation implements ColumnPage {
         Item item = table == null ? entry : fetch(table, entry);
         Condition filter = request.evaluation().filter();
         if (scannedCount == LONG_PAGE && filter != null) {
-            numbers = NumberFilter.of(filter);
+            compiled = EncodedFilter.of(filter);
         }
-        if (item != null && (numbers == null || numbers.mayPass(item)) && (filter == null || filter.test(item))) {
+        if (item != null && (compiled != null ? compiled.test(item) : filter == null || filter.test(item))) {
             count++;
             found = item;
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * a DISTINCT aggregate is a part of the key, so such a row adds nothing to it. Any row that does not fit goes to the table. For one thread.
  */
 public final class PrimitiveGroups {
-    private static final int MOST_WORDS = 1 << 17;
+    private static final int MOST_WORDS = 1 << 19;
     private static final int FIRST_ENTRIES = 16;
     private static final int NO_OPERAND = -1;
     private static final long NULL = EncodedColumns.NOT_FIXED;

@@ -105,7 +105,7 @@ class SetOperationsTest {
 
     @Test
     void nullAndMissingAreNotDistinct() {
-        RowNode distinct = new RowNode.Distinct(rows(row(1, null), row(1, MISSING), row(1, null)));
+        RowNode distinct = new RowNode.Distinct(rows(row(1, null), row(1, MISSING), row(1, null)), 1);
         assertThat(bench.rows(plan(new RowNode.Compute(distinct, List.of(column(0), column(1))), 2)))
                 .containsExactly(values(row(1, null)));
     }

@@ -1,10 +1,8 @@
-package io.partita.planner.optimize.estimate;
+package io.partita.planner.model.path;
 
 import io.partita.engine.api.expression.Condition.Comparator;
-import io.partita.planner.model.path.AccessTarget;
-import io.partita.planner.model.path.ColumnRange;
-import io.partita.planner.model.path.QueryRange;
-import io.partita.planner.model.path.Reach;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.function.GeneratedSeries;
 
 /**
  * The items of a query or range if there are no statistics.
@@ -16,8 +14,14 @@ import io.partita.planner.model.path.Reach;
  * </ul>
  */
 public final class Guesses {
-    static final int WIDE_RANGE = 3;
-    static final int BOUNDED_KEY = 100;
+    /** The rows of a group whose keys no sample knows. */
+    public static final double ROWS_OF_GROUP = 10;
+
+    /** The share of the rows that pass a condition on groups, or on several tables. */
+    public static final double QUALIFYING_SHARE = 0.25;
+
+    public static final int WIDE_RANGE = 3;
+    public static final int BOUNDED_KEY = 100;
     private static final int SMALLEST_COLLECTION = 10;
     private static final int NARROW_RANGE = 10;
 
@@ -51,6 +55,11 @@ public final class Guesses {
             items /= WIDE_RANGE;
         }
         return Math.max(1, Math.ceil(items));
+    }
+
+    /** The rows that UNNEST makes of an array or a series. */
+    public static double elements(Scalar collection) {
+        return GeneratedSeries.size(collection, Estimate.SPREAD_VALUES);
     }
 
     private static double collection(AccessTarget target) {

@@ -1,0 +1,81 @@
+package io.partita.engine.api.reduction;
+
+import io.partita.engine.api.encoding.EncodedColumns;
+import io.partita.engine.api.expression.Condition.Comparator;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.reduction.ColumnTest.Verdict;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the tests of numbers, texts and dates on some columns. Each method returns null if it has no test for its operands. */
+public record ColumnTests(EncodedColumns columns) {
+    /** The search for a part takes its length times that of the text, and cannot be cancelled. */
+    private static final int LONGEST_PART = 64;
+
+    /** Compares an attribute with a number or a text. */
+    public @Nullable ColumnTest compare(Path path, Comparator comparator, @Nullable AttributeValue value) {
+        int place = placeOf(path);
+        long number = value == null ? EncodedColumns.NOT_FIXED : EncodedColumns.fixedPoint(value);
+        byte[] text = value instanceof AttributeValue.StringValue string ? utf8(string.value()) : null;
+        if (place < 0) {
+            return null;
+        } else if (text != null) {
+            return () -> columns.isText(place) ? verdict(comparator, columns.compareText(place, text)) : Verdict.DECODE;
+        }
+        return number == EncodedColumns.NOT_FIXED ? null : () -> order(columns.fixedPoint(place), comparator, number);
+    }
+
+    /** Compares the midnight of a date with a time. */
+    public @Nullable ColumnTest compareDate(Path path, Comparator comparator, LocalDateTime time) {
+        int place = placeOf(path);
+        long day = time.getYear() * 10_000L + time.getMonthValue() * 100L + time.getDayOfMonth();
+        // Even numbers stand for midnights, and odd ones for all times between them.
+        long halves = 2 * day + (time.toLocalTime().equals(LocalTime.MIDNIGHT) ? 0 : 1);
+        return place < 0
+                ? null
+                : () -> {
+                    long date = columns.date(place);
+                    return order(date == EncodedColumns.NOT_FIXED ? date : 2 * date, comparator, halves);
+                };
+    }
+
+    public @Nullable ColumnTest compareDates(Path one, Comparator comparator, Path other) {
+        int first = placeOf(one);
+        int second = placeOf(other);
+        return first < 0 || second < 0 ? null : () -> order(columns.date(first), comparator, columns.date(second));
+    }
+
+    /** Tests whether a text begins with the first of at least two parts, ends with the last, and has the others between them. */
+    public @Nullable ColumnTest hasParts(Path path, List<String> parts) {
+        int place = placeOf(path);
+        if (place < 0 || parts.stream().anyMatch(part -> part.length() > LONGEST_PART || utf8(part) == null)) {
+            return null;
+        }
+        byte[][] encoded = parts.stream().map(ColumnTests::utf8).toArray(byte[][]::new);
+        return () -> columns.isText(place) ? Verdict.of(columns.hasParts(place, encoded)) : Verdict.DECODE;
+    }
+
+    private int placeOf(Path path) {
+        return path.isTopLevel() ? columns.shape().placeOf(path.attribute()) : -1;
+    }
+
+    /** Returns null for a text with half of a surrogate pair. */
+    private static byte @Nullable [] utf8(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return new String(bytes, StandardCharsets.UTF_8).equals(text) ? bytes : null;
+    }
+
+    private static Verdict order(long left, Comparator comparator, long right) {
+        return left == EncodedColumns.NOT_FIXED || right == EncodedColumns.NOT_FIXED
+                ? Verdict.DECODE
+                : verdict(comparator, Long.compare(left, right));
+    }
+
+    private static Verdict verdict(Comparator comparator, int order) {
+        return Verdict.of(comparator.holds(order));
+    }
+}

@@ -1,0 +1,85 @@
+package io.partita.tck.sql.estimates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Computed columns keep their types. The results are those of PostgreSQL 15. */
+class ComputedTypesTest {
+    private static Client client(int edition) throws SQLException {
+        return new Client("jdbc:partita:mem:?dialect=postgresql&timeZone=UTC&edition=" + edition).script("""
+                CREATE TABLE t (id INT PRIMARY KEY, u UUID, n INT)
+                INSERT INTO t VALUES (1, 'a0000000-0000-4000-8000-00000000000b', 2), (2, NULL, 2)""");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT COALESCE(u, u) FROM t WHERE id = 1",
+                "SELECT CASE WHEN id = 1 THEN u END FROM t",
+                "SELECT CASE WHEN id = 1 THEN u ELSE 'a0000000-0000-4000-8000-00000000000c' END FROM t",
+                "SELECT u FROM t UNION SELECT COALESCE(u, u) FROM t",
+                "SELECT (SELECT u FROM t WHERE id = 1)",
+                "SELECT FIRST_VALUE(u) OVER (ORDER BY id) FROM t LIMIT 1",
+                "SELECT NULLIF(u, NULL) FROM t"
+            })
+    void aComputedUuidEqualsEachOfItsSpellings(String query) throws SQLException {
+        for (int edition = 2; edition <= 3; edition++) {
+            try (Client client = client(edition)) {
+                assertThat(client.run("SELECT count(*) FROM (" + query
+                                + ") q (u) WHERE u = 'A000000000004000800000000000000B'"))
+                        .containsExactly("1");
+                try (ResultSet rows = client.statement().executeQuery(query)) {
+                    assertThat(rows.getMetaData().getColumnTypeName(1)).isEqualTo(edition < 3 ? "text" : "uuid");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            SELECT x::text FROM (SELECT DATE '2026-03-01' UNION ALL SELECT TIMESTAMP '2026-03-01 10:00') q (x) ORDER BY 1 | 2026-03-01 00:00:00, 2026-03-01 10:00:00
+            SELECT count(*) FROM (SELECT DATE '2026-03-01' UNION SELECT TIMESTAMP '2026-03-01 00:00') q | 1
+            SELECT x::text FROM generate_series(TIMESTAMPTZ '2026-01-01', '2026-01-02', '1 day') x | 2026-01-01 00:00:00+00, 2026-01-02 00:00:00+00
+            SELECT x::text FROM generate_series('2026-01-02', TIMESTAMPTZ '2026-01-02', '1 day') x | 2026-01-02 00:00:00+00
+            SELECT count(*) FROM t WHERE COALESCE(u, 'A000000000004000800000000000000B') = 'A0000000-0000-4000-8000-00000000000B' | 2
+            SELECT count(DISTINCT CASE WHEN id = 1 THEN u ELSE 'A0000000-0000-4000-8000-00000000000B' END) FROM t | 1
+            SELECT u FROM t WHERE id = 1 UNION SELECT 'A000000000004000800000000000000B' | a0000000-0000-4000-8000-00000000000b
+            SELECT u FROM t INTERSECT SELECT 'A0000000-0000-4000-8000-00000000000B' | a0000000-0000-4000-8000-00000000000b
+            SELECT count(*) FROM (SELECT 'A0000000-0000-4000-8000-00000000000B' EXCEPT SELECT u FROM t) q | 0
+            SELECT generate_series(5, 6), count(*) FROM t | 5, 6
+            SELECT generate_series(1, 3), generate_series(1, count(*)) FROM t | 1, 2, 3
+            SELECT generate_series(1, count(*)) FROM t GROUP BY n | 1, 2
+            SELECT generate_series(n, 3) FROM t GROUP BY n | 2, 3
+            SELECT generate_series(min(id), max(id) + 1, 2) FROM t | 1, 3
+            SELECT generate_series(1, n) AS g FROM t GROUP BY g ORDER BY 1 | 1, 2
+            """)
+    void literalsTimesAndSeries(String query, String rows) throws SQLException {
+        try (Client client = client(3)) {
+            assertThat(String.join(", ", client.run(query))).isEqualTo(rows);
+        }
+    }
+
+    @Test
+    void aDefaultThatIsTooLargeFailsOnlyWhereItIsUsed() throws SQLException {
+        try (Client client = client(3)) {
+            client.run("CREATE TABLE d (id INT PRIMARY KEY, c VARCHAR(2) DEFAULT 'abc')");
+            assertThat(client.statement().getWarnings().getSQLState()).isEqualTo("01P12");
+            assertThat(client.run("INSERT INTO d VALUES (1, 'ab') RETURNING c")).containsExactly("ab");
+
+            for (String user :
+                    new String[] {"INSERT INTO d (id) VALUES (2)", "ALTER TABLE d ADD e VARCHAR(2) DEFAULT 'abc'"}) {
+                assertThatThrownBy(() -> client.run(user))
+                        .isInstanceOfSatisfying(
+                                SQLException.class,
+                                failure -> assertThat(failure.getSQLState()).isEqualTo("22001"));
+            }
+        }
+    }
+}
