@@ -51,7 +51,7 @@ final class PageRun {
 
     /** Of the heap, for rows and groups. A scan has several pages at a time, so a small heap takes less. */
     private static final long MOST_HELD_BYTES =
-            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
+            Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private static final int ITEMS_BETWEEN_CHECKS = 64;
 
