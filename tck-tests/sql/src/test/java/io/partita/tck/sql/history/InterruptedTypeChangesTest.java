@@ -70,7 +70,7 @@ class InterruptedTypeChangesTest {
     private static boolean isCutOff(World world, Client client, String sql, int writes) {
         AtomicInteger left = new AtomicInteger(writes);
         Behaviour cutting =
-                (request, service) -> request.operation().matches("(Describe|List|Get|BatchGet|Scan|Query).*")
+                (request, service) -> request.operation().matches("(Describe|List|Get|BatchGet|Scan|Query|Lock).*")
                                 || request.body().contains(SystemTable.ROW_LOCKS.tableName())
                                 || left.getAndDecrement() > 0
                         ? service.apply(request)
