@@ -29,7 +29,7 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.optimize.algebra.RelationPlanner;
-import io.partita.planner.optimize.estimate.Decision;
+import io.partita.planner.optimize.estimate.BranchDecision;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.RowBounds;
 import io.partita.planner.optimize.path.SearchPlanner;
@@ -163,7 +163,7 @@ final class Compilation {
                 return null;
             }
             Predicate<List<@Nullable AttributeValue>> ofLiterals = lifted == null ? values -> true : lifted.condition();
-            List<Decision> decisions = estimator.decisions();
+            List<BranchDecision> decisions = estimator.decisions();
             return new PlanVariants.Replanned(
                     plan,
                     arguments -> ofLiterals.test(arguments.values())

@@ -27,7 +27,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
@@ -159,7 +158,7 @@ final class ColumnBinder {
         } catch (QueryException unfit) {
             // Schemas for PostgreSQL have defaults beyond the size of their column, which no INSERT uses.
             if (fillsRows
-                    || binding.options().dialect() != SessionOptions.Dialect.POSTGRESQL
+                    || !binding.has(Meaning.OVERSIZED_DEFAULTS)
                     || (unfit.code() != QueryErrorCode.VALUE_TOO_LARGE
                             && unfit.code() != QueryErrorCode.NUMBER_OUT_OF_RANGE)) {
                 throw unfit;

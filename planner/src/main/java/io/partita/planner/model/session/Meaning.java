@@ -86,6 +86,8 @@ public enum Meaning {
     USUAL_EXTENSION(Meaning.NEVER, 3),
     /** A definition matches the names of SQL objects exactly. Names have at most 63 bytes, and are made and kept apart as in PostgreSQL. */
     EXACT_NAMES(Meaning.NEVER, 3),
+    /** A default that is too large for its column fails only where it is used. */
+    OVERSIZED_DEFAULTS,
     /** A UUID that an expression or a set operation gives has the type {@code uuid}. */
     COMPUTED_UUIDS(Meaning.NEVER, 3),
     /** A view of SQL tables keeps its columns, a sequence goes with its column, and a definition that would break a view or a default is refused. */

@@ -35,7 +35,7 @@ public final class Estimator implements KnownValues {
     private final Map<String, TableEstimates> sampled = new HashMap<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
     private final Arguments arguments;
-    private final Set<Decision> decisions = new LinkedHashSet<>();
+    private final Set<BranchDecision> decisions = new LinkedHashSet<>();
     private boolean hasBranches;
     private boolean hasChoice;
     private boolean departs;
@@ -177,12 +177,12 @@ public final class Estimator implements KnownValues {
         if (arguments.equals(Arguments.NONE)) {
             return null;
         }
-        Decision decision = Decision.of(condition, arguments);
+        BranchDecision decision = BranchDecision.of(condition, arguments);
         decisions.add(decision);
         return decision.holds();
     }
 
-    public List<Decision> decisions() {
+    public List<BranchDecision> decisions() {
         return List.copyOf(decisions);
     }
 

@@ -11,12 +11,12 @@ import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ArrayOperator;
-import io.partita.planner.model.expression.Candidates;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.IdleCast;
+import io.partita.planner.model.expression.LookupCandidates;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -94,7 +94,7 @@ class DeclaredFactsTest {
                                         TypedText.values(),
                                         UntypedText.values(),
                                         FoldedCase.values(),
-                                        Candidates.values(),
+                                        LookupCandidates.values(),
                                         new ScalarFunction[] {
                                             new SourceName("name"), new IdleCast(SqlType.ANY, ValueForm.NONE)
                                         })

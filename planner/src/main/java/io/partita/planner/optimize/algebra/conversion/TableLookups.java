@@ -1,9 +1,9 @@
 package io.partita.planner.optimize.algebra.conversion;
 
-import io.partita.planner.model.expression.Candidates;
 import io.partita.planner.model.expression.EarlyEvaluation;
 import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
+import io.partita.planner.model.expression.LookupCandidates;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
@@ -121,7 +121,7 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
         List<Scalar> alternatives = new ArrayList<>();
         keys.candidates().forEach((subject, candidates) -> {
             alternatives.add(isLookedUp(subject, values.size()));
-            values.add(new Scalar.Call(Candidates.OF, candidates));
+            values.add(new Scalar.Call(LookupCandidates.OF, candidates));
         });
         List<Scalar> conjuncts = new ArrayList<>();
         conjuncts.add(

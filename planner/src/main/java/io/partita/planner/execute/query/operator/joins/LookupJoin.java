@@ -13,7 +13,7 @@ import io.partita.planner.execute.query.read.ChainedCursor;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.Candidates;
+import io.partita.planner.model.expression.LookupCandidates;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -88,7 +88,7 @@ public final class LookupJoin implements Cursor<Row> {
                         .<Scalar>mapToObj(Scalar.Column::new)
                         .toList(),
                 context.arguments());
-        this.hasCandidates = join.lookups().stream().anyMatch(Candidates::are);
+        this.hasCandidates = join.lookups().stream().anyMatch(LookupCandidates::are);
         this.memory = MemoryBound.spilling(
                 context.execution(), "to join them", "join on more of the key, so that fewer items have it");
         this.cancellationCheck = new CancellationCheck(context.execution());
@@ -186,14 +186,14 @@ public final class LookupJoin implements Cursor<Row> {
     /** Makes as many keys as the longest list of candidates has values. A shorter list is filled up with NULL, which finds nothing. */
     private void addCandidates(List<AttributeValue> values) {
         int count = IntStream.range(0, values.size())
-                .filter(place -> Candidates.are(join.lookups().get(place)))
+                .filter(place -> LookupCandidates.are(join.lookups().get(place)))
                 .map(place -> Spread.elements(values.get(place)).size())
                 .max()
                 .orElse(0);
         for (int number = 0; number < count; number++) {
             AttributeValue[] key = values.toArray(AttributeValue[]::new);
             for (int place = 0; place < key.length; place++) {
-                if (Candidates.are(join.lookups().get(place))) {
+                if (LookupCandidates.are(join.lookups().get(place))) {
                     List<AttributeValue> candidates = ((AttributeValue.ListValue) key[place]).elements();
                     key[place] = number < candidates.size() ? candidates.get(number) : AttributeValue.nullValue();
                 }

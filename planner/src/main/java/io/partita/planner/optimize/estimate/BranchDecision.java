@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holds null if the condition has failed. The plan then has it in its place, where it may never be evaluated
  */
-public record Decision(Scalar condition, @Nullable Boolean holds) {
-    static Decision of(Scalar condition, Arguments arguments) {
+public record BranchDecision(Scalar condition, @Nullable Boolean holds) {
+    static BranchDecision of(Scalar condition, Arguments arguments) {
         try {
-            return new Decision(condition, Truth.isTrue(condition.evaluate(Row.EMPTY, arguments)));
+            return new BranchDecision(condition, Truth.isTrue(condition.evaluate(Row.EMPTY, arguments)));
         } catch (QueryException leftToExecution) {
-            return new Decision(condition, null);
+            return new BranchDecision(condition, null);
         }
     }
 

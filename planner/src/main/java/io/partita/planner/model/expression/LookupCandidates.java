@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The values by which a join looks up the partners of one row, if there may be several. */
-public enum Candidates implements ScalarFunction {
+public enum LookupCandidates implements ScalarFunction {
     /** A list of its operands, and of the elements of those that are spread. It leaves out NULL. */
     OF;
 
