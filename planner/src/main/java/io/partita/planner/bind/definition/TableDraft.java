@@ -270,7 +270,8 @@ final class TableDraft {
     /** A node of release 0.5.0 would refuse every later change of a table beyond Amazon's limit. */
     int mostIndexes() {
         Capabilities store = binding.catalog().capabilities();
-        return store.hasGate()
+        return binding.has(Meaning.MANY_INDEXES)
+                        && store.hasGate()
                         && !store.awaitsForks()
                         && !binding.options().transactions().hasAmazonLimits()
                 ? TableValidation.mostGlobalIndexes(options)

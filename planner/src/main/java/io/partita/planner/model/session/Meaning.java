@@ -92,6 +92,8 @@ public enum Meaning {
     COMPUTED_UUIDS(Meaning.NEVER, 3),
     /** A view of SQL tables keeps its columns, a sequence goes with its column, and a definition that would break a view or a default is refused. */
     KEPT_DEPENDENCIES(3, 3),
+    /** On Partita's engine, a SQL table may have more indexes than Amazon allows. */
+    MANY_INDEXES(3, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -123,7 +123,7 @@ final class TableEstimates {
         return equal.isEmpty() ? share : share * shareOfValue(equal, among);
     }
 
-    /** The rows with NULL are nobody's partners. */
+    /** The share of some rows that one looked-up value finds. Rows with NULL match no value, so they do not count. */
     private double shareOfValue(List<Scalar> expressions, BitSet among) {
         BitSet known = (BitSet) among.clone();
         expressions.forEach(
