@@ -150,7 +150,8 @@ class MigrationToolsTest {
     }
 
     private static String changeSet(String name) {
-        return "{changeSet: {id: " + name + ", author: ann, changes: [{sqlFile: {path: " + name + ".sql}}]}}";
+        return "{changeSet: {id: " + name + ", author: ann, changes: [{sqlFile: {path: " + name
+                + ".sql, endDelimiter: ';\\n'}}]}}";
     }
 
     /** Runs a tool in a process of its own, and returns its output. */
