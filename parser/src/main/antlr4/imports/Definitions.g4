@@ -38,7 +38,11 @@ comment
     ;
 
 checkTable
-    : CHECK TABLE identifier
+    : CHECK (TABLE identifier | hints? VIEW identifier where?)
+    ;
+
+repair
+    : REPAIR hints? VIEW identifier where?
     ;
 
 ifNotExists
@@ -284,7 +288,20 @@ labelChange
 // ---- views and sequences ----
 
 createView
-    : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query checkOption?
+    : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query viewRules? checkOption?
+    ;
+
+viewRules
+    : RULES IDENTIFIER LPAREN (viewRule (COMMA viewRule)*)? RPAREN
+    ;
+
+viewRule
+    : RULE_CHECK LPAREN expression RPAREN
+    | identifier (EQUAL expression (WHEN expression)? | UNEXPLAINED | rulePart+)
+    ;
+
+rulePart
+    : (DEFAULT | ON UPDATE | STORED_AS AS) expression
     ;
 
 checkOption

@@ -163,6 +163,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Long.parseLong(get(ConnectionProperty.MAX_READ_UNITS));
     }
 
+    public void setMaxWriteUnits(long value) {
+        put(properties, ConnectionProperty.MAX_WRITE_UNITS, String.valueOf(value));
+    }
+
+    public long getMaxWriteUnits() {
+        return Long.parseLong(get(ConnectionProperty.MAX_WRITE_UNITS));
+    }
+
     public void setConsistentReads(boolean value) {
         put(properties, ConnectionProperty.CONSISTENT_READS, String.valueOf(value));
     }

@@ -17,6 +17,15 @@ public interface PartitaStatement extends Statement {
     ConsumedUnits consumed() throws SQLException;
 
     /**
+     * The same without samples and reads of the catalog, which depend on what the connection knows already.
+     *
+     * @throws SQLException if the statement is closed
+     */
+    default ConsumedUnits consumedByPlan() throws SQLException {
+        return consumed();
+    }
+
+    /**
      * How the last executed statement is executed, as EXPLAIN prints it, with the parameters that it had.
      *
      * @return null if nothing was executed yet, or if the last statement has no plan to explain

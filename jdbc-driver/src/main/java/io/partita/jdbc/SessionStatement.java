@@ -323,9 +323,18 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
 
     @Override
     public final ConsumedUnits consumed() throws SQLException {
+        return consumed(Execution::total);
+    }
+
+    @Override
+    public final ConsumedUnits consumedByPlan() throws SQLException {
+        return consumed(Execution::tally);
+    }
+
+    private ConsumedUnits consumed(Function<Execution, Execution.Tally> part) throws SQLException {
         requireOpen();
         Execution last = execution;
-        Execution.Tally tally = last == null ? Execution.Tally.NOTHING : last.tally();
+        Execution.Tally tally = last == null ? Execution.Tally.NOTHING : part.apply(last);
         return new ConsumedUnits(
                 tally.consumed().readUnits(),
                 tally.consumed().writeUnits(),

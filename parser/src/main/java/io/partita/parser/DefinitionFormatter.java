@@ -18,6 +18,7 @@ import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.Statement.Numbering;
 import io.partita.parser.syntax.Statement.Option;
 import io.partita.parser.syntax.Statement.ProjectionClause;
+import io.partita.parser.syntax.ViewRules;
 import java.util.List;
 
 /** The statements that define tables, indexes and views. */
@@ -237,7 +238,43 @@ final class DefinitionFormatter {
         sql.addIf(create.ifNotExists(), "IF NOT EXISTS ");
         sql.name(create.view()).columns(create.columns()).add(" AS ");
         formatters.queries().query(create.query());
+        create.rules().ifPresent(rules -> {
+            sql.add(" WITH RULES (");
+            for (int place = 0; place < rules.rules().size(); place++) {
+                sql.addIf(place > 0, ", ");
+                rule(rules.rules().get(place));
+            }
+            sql.add(")");
+        });
         sql.addIf(create.checksWrites(), " WITH CHECK OPTION");
+    }
+
+    private void rule(ViewRules.Rule rule) {
+        if (rule instanceof ViewRules.Equation equation) {
+            sql.name(equation.attribute());
+            after(" = ", equation.value());
+            equation.when().ifPresent(condition -> after(" WHEN ", condition));
+        } else if (rule instanceof ViewRules.Given given) {
+            sql.name(given.attribute());
+            after(" " + given.purpose().words() + " ", given.value());
+        } else if (rule instanceof ViewRules.Condition check) {
+            after("CHECK (", check.condition());
+            sql.add(")");
+        } else {
+            sql.name(((ViewRules.Unexplained) rule).attribute()).add(" UNEXPLAINED");
+        }
+    }
+
+    void checkView(Statement.CheckView check) {
+        sql.add(check.repairs() ? "REPAIR " : "CHECK ");
+        formatters.queries().hints(check.hints());
+        sql.add("VIEW ").name(check.view());
+        check.where().ifPresent(condition -> after(" WHERE ", condition));
+    }
+
+    private void after(String words, Expression expression) {
+        sql.add(words);
+        formatters.expressions().expression(expression);
     }
 
     void createSequence(CreateSequence create) {

@@ -128,6 +128,9 @@ final class StatementDispatch {
                 .on(
                         Statement.CheckTable.class,
                         (f, check) -> f.sql.add("CHECK TABLE ").name(check.table()))
+                .on(
+                        Statement.CheckView.class,
+                        (f, check) -> f.formatters.definitions().checkView(check))
                 .on(Statement.WithoutEffect.class, (f, statement) -> f.sql.add(statement.text()))
                 .on(
                         DropSequence.class,

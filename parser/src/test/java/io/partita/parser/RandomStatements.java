@@ -74,6 +74,7 @@ import io.partita.parser.syntax.Statement.ShowViews;
 import io.partita.parser.syntax.Statement.Truncate;
 import io.partita.parser.syntax.Statement.Update;
 import io.partita.parser.syntax.Statement.UpdateClause;
+import io.partita.parser.syntax.ViewRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -383,6 +384,7 @@ final class RandomStatements {
                         dice.name(),
                         dice.list(0, 2, dice::name),
                         queries.query(DEPTH),
+                        dice.maybe(50, () -> new ViewRules(dice.list(0, 4, this::ruleOfView), NONE)),
                         dice.chance(20),
                         NONE);
             case 5 ->
@@ -613,7 +615,26 @@ final class RandomStatements {
         });
     }
 
+    private ViewRules.Rule ruleOfView() {
+        Expression value = expressions.expression(2);
+        if (dice.chance(40)) {
+            return new ViewRules.Equation(dice.name(), value, dice.maybe(50, () -> expressions.expression(2)), NONE);
+        }
+        if (dice.chance(50)) {
+            return new ViewRules.Given(dice.name(), dice.pick(ViewRules.Purpose.values()), value, NONE);
+        }
+        return dice.chance(50) ? new ViewRules.Condition(value, NONE) : new ViewRules.Unexplained(dice.name(), NONE);
+    }
+
     private Statement ofJob() {
+        if (dice.chance(25)) {
+            return new Statement.CheckView(
+                    dice.chance(50),
+                    queries.hints(),
+                    dice.name(),
+                    dice.maybe(50, () -> expressions.expression(2)),
+                    NONE);
+        }
         if (dice.chance(33)) {
             return new Statement.ShowJobs(dice.maybe(50, dice::name), NONE);
         }

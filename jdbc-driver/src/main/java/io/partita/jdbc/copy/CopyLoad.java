@@ -104,11 +104,10 @@ public final class CopyLoad {
 
     /** The same for any format, with a step after the last line. */
     public long run(CopyRows data, BeforeWriting step) throws SQLException {
-        PreparedQuery insert =
-                target.prepare("INSERT INTO " + quoted(plan.table().name())
-                        + plan.columns().stream().map(CopyLoad::quoted).collect(Collectors.joining(", ", " (", ")"))
-                        + " OVERRIDING SYSTEM VALUE VALUES ("
-                        + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
+        PreparedQuery insert = target.prepare("INSERT INTO " + quoted(plan.target())
+                + plan.columns().stream().map(CopyLoad::quoted).collect(Collectors.joining(", ", " (", ")"))
+                + " OVERRIDING SYSTEM VALUE VALUES ("
+                + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
             boolean isWhole = execution.options().draftsDefinitions(insert.capabilities())
                     && execution.options().keepsStatementsWhole(insert.capabilities());
@@ -147,7 +146,10 @@ public final class CopyLoad {
         Arguments arguments = Arguments.of(List.of(), Instant.EPOCH, execution);
 
         List<ColumnRule> rules = plan.columns().stream()
-                .map(ColumnRules.of(plan.table().definition())::of)
+                .map(
+                        plan.table().entity() == null
+                                ? ColumnRules.of(plan.table().definition())::of
+                                : name -> ColumnRule.ANY)
                 .toList();
         try {
             for (List<@Nullable AttributeValue> fields = reader.next(); fields != null; fields = reader.next()) {
@@ -159,10 +161,7 @@ public final class CopyLoad {
                 if (++rowsRead % PROGRESS_ROWS == 0) {
                     execution.checkRunning();
                     execution.report(new Execution.Progress(
-                            (writesWhileReading ? "loading " : "reading ")
-                                    + plan.table().name(),
-                            rowsRead,
-                            0));
+                            (writesWhileReading ? "loading " : "reading ") + plan.target(), rowsRead, 0));
                 }
                 if (rowsRead == most) {
                     return true;
@@ -174,7 +173,7 @@ public final class CopyLoad {
         } catch (CharacterCodingException notText) {
             throw SqlErrors.of(
                     SqlState.BAD_ENCODING,
-                    "COPY " + plan.table().name() + ": the data is not UTF-8 after line " + reader.line()
+                    "COPY " + plan.target() + ": the data is not UTF-8 after line " + reader.line()
                             + "; convert the file, or load it with 'partita import'",
                     notText);
         } catch (IOException failure) {
@@ -261,7 +260,7 @@ public final class CopyLoad {
     private void inParts(PreparedQuery insert, Batch rows) throws SQLException {
         execution.warn(new Execution.Warning(
                 Execution.Warning.NOT_ATOMIC,
-                "the rows of COPY " + plan.table().name()
+                "the rows of COPY " + plan.target()
                         + " are too many for one transaction, so others may see them arrive in parts"));
         try (LoadedKeys loaded = new LoadedKeys(plan.table(), target, memory)) {
             try {
@@ -283,8 +282,8 @@ public final class CopyLoad {
             List<List<@Nullable AttributeValue>> part = rows.nextPart();
             insertPart(insert, part, loaded);
             done += part.size();
-            execution.report(new Execution.Progress(
-                    "loading " + plan.table().name(), done, writesWhileReading ? 0 : rows.size()));
+            execution.report(
+                    new Execution.Progress("loading " + plan.target(), done, writesWhileReading ? 0 : rows.size()));
         }
     }
 
@@ -341,7 +340,6 @@ public final class CopyLoad {
     }
 
     private SQLException at(long line, SQLException failure) {
-        return SqlErrors.within(
-                "COPY " + plan.table().name() + ", line " + Math.max(1, line) + " of the data", failure);
+        return SqlErrors.within("COPY " + plan.target() + ", line " + Math.max(1, line) + " of the data", failure);
     }
 }

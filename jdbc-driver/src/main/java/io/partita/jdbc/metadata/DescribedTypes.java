@@ -52,7 +52,7 @@ public final class DescribedTypes {
         } else if (plan instanceof Plan.AdvisoryLocking advisory) {
             return columns(advisory.query());
         } else if (plan instanceof Plan.BulkWriting bulk && bulk.isDryRun()) {
-            return Plan.BulkWriting.COLUMNS;
+            return bulk.columns();
         } else if (plan instanceof Plan.Staged staged) {
             return columns(staged.main());
         } else if (plan instanceof Plan.Writing writing && writing.write().returned() != null) {
@@ -109,8 +109,20 @@ public final class DescribedTypes {
                 && Meaning.COMPUTED_UUIDS.holdsIn(mapping.dialect(), mapping.edition())) {
             return JdbcType.of(column.type(), mapping, DeclaredType.of(element == null ? "UUID" : "UUID[]"), false);
         }
+        // A view may know the type of its own items where those of its table differ.
+        boolean isKnownByView = column.source() != null
+                && column.isSampled()
+                && column.type() != SqlType.ANY
+                && column.attribute() != null
+                && column.table() != null
+                && catalog.get()
+                        .samples()
+                        .showsOtherType(
+                                column.table(),
+                                column.attribute(),
+                                column.type().stored());
         return of(
-                column.attribute() == null ? column.type() : column.certainType(),
+                column.attribute() == null || isKnownByView ? column.type() : column.certainType(),
                 column.attribute(),
                 Stream.ofNullable(column.table())
                         .filter(catalog.get()::hasTable)

@@ -85,6 +85,12 @@ public enum ConnectionProperty {
             0,
             Long.MAX_VALUE,
             "Read units that one statement may consume before it is stopped; 0 for no budget."),
+    MAX_WRITE_UNITS(
+            "maxWriteUnits",
+            "0",
+            0,
+            Long.MAX_VALUE,
+            "Write units that one statement or batch may consume before it is stopped; 0 for no budget."),
     CONSISTENT_READS(
             "consistentReads",
             "false",

@@ -136,6 +136,11 @@ public final class ConnectionSettings {
         return text(ConnectionProperty.TABLE_PREFIX) + Databases.prefixOf(text(ConnectionProperty.DATABASE));
     }
 
+    /** Whether a new value takes the form that a sample of its table shows. */
+    public boolean followsSampledForms() {
+        return options().has(Meaning.SAMPLED_FORMS);
+    }
+
     public TypeMapping typeMapping() {
         return typeMapping;
     }
@@ -184,8 +189,12 @@ public final class ConnectionSettings {
                 new ThrottleOptions(
                         is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,
                         Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))),
-                new WorkLimits(number(ConnectionProperty.MAX_SPILL_BYTES), (int)
-                        number(ConnectionProperty.MAX_RECURSION_DEPTH)),
+                new WorkLimits(
+                        number(ConnectionProperty.MAX_SPILL_BYTES),
+                        (int) number(ConnectionProperty.MAX_RECURSION_DEPTH),
+                        false,
+                        0,
+                        number(ConnectionProperty.MAX_WRITE_UNITS)),
                 is(ConnectionProperty.PUSH_DOWN),
                 true,
                 Integer.parseInt(text(ConnectionProperty.EDITION)),

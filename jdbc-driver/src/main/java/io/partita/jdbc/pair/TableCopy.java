@@ -2,15 +2,23 @@ package io.partita.jdbc.pair;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.jdbc.statement.Quoting;
 import io.partita.planner.dump.DumpedPart;
 import io.partita.planner.dump.DumpedSchema;
+import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,10 +37,18 @@ public final class TableCopy {
     private static final int BATCH_ITEMS = 1_000;
     private static final long BATCH_BYTES = 4L << 20;
 
+    private static final Set<AttributeValue> EMPTY_KEYS = Set.of(AttributeValue.of(""), AttributeValue.of(new byte[0]));
+
     private final TableEnd source;
     private final TableEnd target;
     private final @Nullable OnTakenKey conflict;
     private final Consumer<String> notes;
+    private final @Nullable Settings settings;
+
+    /** The global indexes of a new table that its items have to fit, and the statements that add the others after the items. */
+    private final List<IndexDefinition> indexes = new ArrayList<>();
+
+    private final List<String> lateIndexes = new ArrayList<>();
     private long read;
     private long written;
     private long batchBytes;
@@ -44,8 +60,20 @@ public final class TableCopy {
         REPLACE
     }
 
-    /** Without a rule for conflicts, the target has to be new or empty. */
-    public TableCopy(TableEnd source, TableEnd target, @Nullable OnTakenKey conflict, Consumer<String> notes) {
+    /** What a new table does with the time to live and the capacity of its source. */
+    public enum Settings {
+        KEEP,
+        DROP
+    }
+
+    /** Without a rule for conflicts, the target has to be new or empty. Without one for settings, its edition decides. */
+    public TableCopy(
+            TableEnd source,
+            TableEnd target,
+            @Nullable OnTakenKey conflict,
+            @Nullable Settings settings,
+            Consumer<String> notes) {
+        this.settings = settings;
         this.source = source;
         this.target = target;
         this.conflict = conflict;
@@ -62,12 +90,15 @@ public final class TableCopy {
         }
         try {
             copyRows();
-            for (String statement : afterRows) {
+            for (String statement :
+                    Stream.concat(lateIndexes.stream(), afterRows.stream()).toList()) {
                 target.execute(statement);
             }
         } catch (SQLException failure) {
             notes.accept("the copy is incomplete; "
-                    + (afterRows.isEmpty() && !TableDiff.key(source.table()).isEmpty()
+                    + (afterRows.isEmpty()
+                                    && lateIndexes.isEmpty()
+                                    && !TableDiff.key(source.table()).isEmpty()
                             ? "--on-conflict skip continues it"
                             : "drop its table, and copy again"));
             throw failure;
@@ -115,14 +146,48 @@ public final class TableCopy {
         DumpedSchema schema = DumpedSchema.read(
                 source.catalog(),
                 source.options(),
-                new DumpedPart(Map.of(source.table().name(), target.name()), present),
+                new DumpedPart(
+                        Map.of(source.table().name(), target.name()),
+                        present,
+                        isInert() ? DumpedPart.Purpose.INERT_COPY : DumpedPart.Purpose.COPY),
                 true);
         schema.warnings().forEach(notes);
         for (String statement : schema.beforeRows()) {
             target.execute(statement);
         }
+        if (!target.table().isSqlTable()) {
+            target.table().definition().indexes().stream()
+                    .filter(IndexDefinition::isGlobal)
+                    .forEach(indexes::add);
+        }
         return Stream.concat(schema.positions().stream(), schema.afterRows().stream())
                 .toList();
+    }
+
+    private boolean isInert() {
+        return settings == null ? target.options().has(Meaning.INERT_COPIES) : settings == Settings.DROP;
+    }
+
+    /** An index that is younger than an item leaves it out if it does not fit, but refuses to take it. */
+    private void postponeIndexesFor(Map<String, AttributeValue> item) throws SQLException {
+        for (IndexDefinition index : List.copyOf(indexes)) {
+            if (index.key().attributes().stream().anyMatch(key -> !fits(item.get(key.name()), key))) {
+                TableDefinition table =
+                        target.catalog().withCapacity(target.table().definition());
+                String alter = "ALTER TABLE " + Quoting.identifier(table.name(), true);
+                notes.accept("the item " + WriteKeys.ofRow(source.table(), Item.of(item))
+                        + " does not fit the key of the index " + index.name()
+                        + ", so the copy adds that index after the items");
+                lateIndexes.add(alter + " ADD "
+                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, "").index(index));
+                target.execute(alter + " DROP INDEX " + Quoting.identifier(index.name(), true));
+                indexes.remove(index);
+            }
+        }
+    }
+
+    private static boolean fits(@Nullable AttributeValue value, KeyAttribute key) {
+        return value == null || (value.type() == key.type() && !EMPTY_KEYS.contains(value));
     }
 
     private void copyRows() throws SQLException {
@@ -139,6 +204,7 @@ public final class TableCopy {
             source.forEachRow("copying " + source.name(), row -> {
                 Map<String, AttributeValue> given = new LinkedHashMap<>(row);
                 given.keySet().removeAll(generated);
+                postponeIndexesFor(row);
                 insert.setObject(1, AttributeValue.of(given));
                 insert.addBatch();
                 batchBytes += Item.of(row).sizeBytes();

@@ -53,7 +53,7 @@ public enum StatementKind {
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;
         } else if (plan instanceof Plan.BulkWriting bulk) {
-            return bulk.isDryRun() ? RETURNING : WRITING;
+            return !bulk.isDryRun() ? WRITING : bulk.mayDrawNumbers() ? RETURNING : READING;
         } else if (plan instanceof Plan.Staged staged) {
             return staged.onlyReads() ? of(staged.main()) : of(staged.main()).returnsRows ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Writing writing) {

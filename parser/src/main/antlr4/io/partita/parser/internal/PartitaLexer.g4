@@ -21,6 +21,7 @@ options {
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
 // Those from WILDCARD to GROUP_AS are given by NestedWords.
 // Those from UNDO to TEMPORARY_WORD are given by LeadingWords.
+// Those from RULES to UNEXPLAINED are given by RuleWords.
 // Those from CHAIN to TEMPORARY are given by SessionWords.
 // Those from ELSIF to STRICT are given by BlockWords.
 tokens {
@@ -100,7 +101,12 @@ tokens {
     UNDO,
     JOB,
     JOBS,
+    REPAIR,
     TEMPORARY_WORD,
+    RULES,
+    RULE_CHECK,
+    STORED_AS,
+    UNEXPLAINED,
     ELSIF,
     LOOP,
     WHILE,

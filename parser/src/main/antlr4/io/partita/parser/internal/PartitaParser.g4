@@ -44,6 +44,7 @@ dataStatement
     : query
     | write
     | truncate
+    | repair
     | exists
     ;
 

@@ -83,6 +83,7 @@ final class DefinitionBuilder {
                 name(view.identifier()),
                 builders.names().optionalColumns(view.columnNames()),
                 builders.queries().query(view.query()),
+                Optional.ofNullable(view.viewRules()).map(new ViewRuleBuilder(source, builders)::rules),
                 checksWrites(view.checkOption()),
                 position);
     }

@@ -120,7 +120,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.ARRAY_BRACKETS);
         rest.remove(PartitaLexer.MERGE_KEY);
         rest.remove(PartitaLexer.NEXT_VALUE);
-        IntStream.rangeClosed(PartitaLexer.AT_ZONE, PartitaLexer.TEMPORARY_WORD).forEach(rest::remove);
+        IntStream.rangeClosed(PartitaLexer.AT_ZONE, PartitaLexer.RULE_CHECK).forEach(rest::remove);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 

@@ -23,8 +23,14 @@ final class LeadingWords {
                     retype(tokens, at, "TEMPORARY", PartitaLexer.TEMPORARY_WORD);
                     retype(tokens, at, "TEMP", PartitaLexer.TEMPORARY_WORD);
                 }
+                if (tokens.type(at) == PartitaLexer.VIEW || tokens.type(at + 1) == PartitaLexer.VIEW) {
+                    RuleWords.resolve(tokens);
+                }
             }
+            case PartitaLexer.EXPLAIN ->
+                retype(tokens, tokens.type(1) == PartitaLexer.ANALYZE ? 2 : 1, "REPAIR", PartitaLexer.REPAIR);
             case PartitaLexer.IDENTIFIER -> {
+                retype(tokens, 0, "REPAIR", PartitaLexer.REPAIR);
                 int afterHints = IntStream.range(1, tokens.size())
                                 .filter(at -> tokens.type(at) == PartitaLexer.HINT_CLOSE)
                                 .findFirst()

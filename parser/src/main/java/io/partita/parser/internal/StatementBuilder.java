@@ -72,7 +72,7 @@ final class StatementBuilder {
                                 .identifier().stream().map(this::name).toList(),
                         position);
             case PartitaParser.RULE_checkTable ->
-                new Statement.CheckTable(name(((PartitaParser.CheckTableContext) statement).identifier()), position);
+                new ViewRuleBuilder(source, builders).check((PartitaParser.CheckTableContext) statement);
             case PartitaParser.RULE_backup -> {
                 PartitaParser.BackupContext backup = (PartitaParser.BackupContext) statement;
                 yield new Statement.CreateBackup(
@@ -111,6 +111,8 @@ final class StatementBuilder {
             }
             case PartitaParser.RULE_write -> builders.writes().write((PartitaParser.WriteContext) statement);
             case PartitaParser.RULE_truncate -> builders.writes().truncate((PartitaParser.TruncateContext) statement);
+            case PartitaParser.RULE_repair ->
+                new ViewRuleBuilder(source, builders).repair((PartitaParser.RepairContext) statement);
             case PartitaParser.RULE_exists ->
                 new ExistsCheck(
                         builders.queries().query(((PartitaParser.ExistsContext) statement).query()),

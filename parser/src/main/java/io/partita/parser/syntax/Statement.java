@@ -600,6 +600,14 @@ public sealed interface Statement extends Node {
     /** {@code CHECK TABLE table}. */
     record CheckTable(Identifier table, Position position) implements Statement {}
 
+    /** CHECK VIEW, or with {@code repairs} REPAIR VIEW. */
+    record CheckView(boolean repairs, List<Hint> hints, Identifier view, Optional<Expression> where, Position position)
+            implements Statement {
+        public CheckView {
+            hints = List.copyOf(hints);
+        }
+    }
+
     /** ANALYZE of some tables, or of all if it names none. */
     record Analyze(List<Identifier> tables, Position position) implements Statement {
         public Analyze {
@@ -622,6 +630,7 @@ public sealed interface Statement extends Node {
             Identifier view,
             List<Identifier> columns,
             Query query,
+            Optional<ViewRules> rules,
             boolean checksWrites,
             Position position)
             implements Statement {

@@ -73,7 +73,7 @@ final class Activity {
         }
 
         void charge() {
-            double units = execution.tally().consumed().readUnits() + execution.sampledUnits();
+            double units = execution.meter().readUnits();
             settings.costs().charge(units - charged);
             charged = units;
         }

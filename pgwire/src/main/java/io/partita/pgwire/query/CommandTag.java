@@ -38,7 +38,7 @@ record CommandTag(String words, boolean hasCount) {
         return switch (verb) {
             case "SELECT", "PIVOT", "VALUES", "TABLE", ")", "" -> new CommandTag("SELECT", true);
             case "INSERT", "UPSERT", "REPLACE" -> new CommandTag("INSERT 0", true);
-            case "UPDATE", "DELETE", "MERGE", "UNDO", "COPY", "FETCH", "MOVE" -> new CommandTag(verb, true);
+            case "UPDATE", "DELETE", "MERGE", "UNDO", "REPAIR", "COPY", "FETCH", "MOVE" -> new CommandTag(verb, true);
             default -> new CommandTag(uncounted(verb, words), false);
         };
     }

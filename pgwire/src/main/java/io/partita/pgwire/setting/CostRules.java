@@ -49,7 +49,8 @@ public final class CostRules {
                 options.work().maxSpillBytes(),
                 options.work().maxRecursionDepth(),
                 !allowsLoosening,
-                options.work().maxWriteBytes()));
+                options.work().maxWriteBytes(),
+                options.work().maxWriteUnits()));
     }
 
     /** Refuses a value of a property that is looser than the operator's. */
@@ -66,7 +67,7 @@ public final class CostRules {
             case READ_ONLY -> Boolean.parseBoolean(value) ? 0 : 1;
             case SCAN_LIMIT_UNITS, SCAN_PREVIEW_ITEMS, MAX_INTERMEDIATE_BYTES, MAX_SPILL_BYTES, MAX_RECURSION_DEPTH ->
                 Long.parseLong(value);
-            case MAX_READ_UNITS, SCAN_UNITS_PER_SECOND, QUERY_TIMEOUT ->
+            case MAX_READ_UNITS, MAX_WRITE_UNITS, SCAN_UNITS_PER_SECOND, QUERY_TIMEOUT ->
                 Long.parseLong(value) == 0 ? Long.MAX_VALUE : Long.parseLong(value);
             default -> 0;
         };
@@ -75,7 +76,8 @@ public final class CostRules {
     /** Gives a refusal for its cost the cure that a client of this listener has. */
     public void advise(SQLException failure, ErrorResponse response) {
         boolean isScan = QueryErrorCode.SCAN_REFUSED.sqlState().equals(failure.getSQLState());
-        if (isScan || QueryErrorCode.BUDGET_EXCEEDED.sqlState().equals(failure.getSQLState())) {
+        boolean isOverBudget = QueryErrorCode.BUDGET_EXCEEDED.sqlState().equals(failure.getSQLState());
+        if (isScan || (isOverBudget && !String.valueOf(failure.getMessage()).contains("maxWriteUnits"))) {
             response.replaceCure(
                     ScanRefusal.CURE,
                     "Filter by a key or an index; EXPLAIN shows what would help. "

@@ -50,6 +50,7 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
             List<ColumnDescription> now = ViewQueryBinder.bind(
                             name,
                             ViewBinder.parse(view),
+                            null,
                             ViewBinder.names(view),
                             apart.within(view, List.of()).on(catalogOf(view, create)))
                     .columns();

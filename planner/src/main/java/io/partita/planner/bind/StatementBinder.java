@@ -3,6 +3,7 @@ package io.partita.planner.bind;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.bound.BoundStatement.Explained;
@@ -15,6 +16,7 @@ import io.partita.planner.bind.definition.DefinitionBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.query.CatalogResults;
 import io.partita.planner.bind.query.LockingQueryBinder;
+import io.partita.planner.bind.query.SingleTableQuery;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.bind.write.CopyBinder;
@@ -27,6 +29,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,12 +63,15 @@ public final class StatementBinder {
         if (statement instanceof Statement.Explain explain) {
             return explained(explain);
         } else if (BulkBinder.isBulk(statement)) {
-            return BulkBinder.bind(statement, this::explainable);
+            return BulkBinder.bind(binding, statement, this::explainable);
         }
         return staged(ReturnedQuery.of(statement));
     }
 
     private BoundStatement staged(Statement statement) {
+        if (writes(statement)) {
+            binding.views().reads().beginWrite(binding.has(Meaning.GUARDED_ENTITIES), SingleTableQuery::combinesRows);
+        }
         stages.bind(statement);
         BoundStatement main = main(statement);
         List<Plan.Stage> first = binding.stages().all();
@@ -90,6 +96,18 @@ public final class StatementBinder {
         return first.isEmpty() || statement instanceof Statement.CopyTo
                 ? main
                 : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
+    }
+
+    private static boolean writes(Statement statement) {
+        if (statement instanceof Statement.QueryStatement query) {
+            return query.query().with().stream()
+                    .anyMatch(table -> table.query().body() instanceof Query.Effect effect && effect.writes());
+        }
+        return statement instanceof Statement.WriteWith
+                || statement instanceof Statement.Insert
+                || statement instanceof Statement.Update
+                || statement instanceof Statement.Delete
+                || statement instanceof Statement.Merge;
     }
 
     private BoundStatement main(Statement statement) {

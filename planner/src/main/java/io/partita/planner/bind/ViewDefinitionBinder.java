@@ -20,6 +20,8 @@ import io.partita.planner.bind.definition.SharedNames;
 import io.partita.planner.bind.query.ViewQueryBinder;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.bind.view.WrittenRules;
+import io.partita.planner.bind.write.EntityAdvice;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
@@ -63,6 +65,7 @@ public final class ViewDefinitionBinder {
         return create(
                 create,
                 binding.text(),
+                WrittenRules.of(create, binding.text()),
                 View.dialectAt(
                         binding.text(),
                         create.query().position().offset(),
@@ -74,7 +77,12 @@ public final class ViewDefinitionBinder {
     }
 
     /** @param source the text to which the positions of the query refer */
-    private Plan.CreatingView create(CreateView create, String source, SessionOptions.Dialect dialect, int edition) {
+    private Plan.CreatingView create(
+            CreateView create,
+            String source,
+            @Nullable WrittenRules rules,
+            SessionOptions.Dialect dialect,
+            int edition) {
         Identifier name = create.view();
         if (create.orReplace() && create.ifNotExists()) {
             throw BindingRefusals.invalid(
@@ -93,12 +101,16 @@ public final class ViewDefinitionBinder {
         }
         Position query = create.query().position();
 
-        String text = View.text(source.substring(query.offset(), query.offset() + query.length()), dialect);
+        String text = View.text(source.substring(query.offset(), query.offset() + query.length()), dialect)
+                + (rules == null ? "" : " " + rules.text());
         requireShort(text, query);
         OpenViews views = OpenViews.none().with(stored);
-        BoundView bound =
-                bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views);
+        BoundView bound = bound(
+                create, source, rules, binding.options().withDialect(dialect).withEdition(edition), views);
         checkNames(create, bound);
+        if (rules != null && bound instanceof BoundView.OfItems items) {
+            new EntityAdvice(binding, items.query().table().through(items.entity())).ofRules();
+        }
         if (existing == null && !create.isTemporary()) {
             new SharedNames(binding, stored).requireFree(name);
         }
@@ -163,7 +175,8 @@ public final class ViewDefinitionBinder {
         }
     }
 
-    private BoundView bound(CreateView create, String source, SessionOptions options, OpenViews views) {
+    private BoundView bound(
+            CreateView create, String source, @Nullable WrittenRules rules, SessionOptions options, OpenViews views) {
         Binding inner = new Binding(
                 source,
                 binding.catalog(),
@@ -179,7 +192,7 @@ public final class ViewDefinitionBinder {
                 new Stages(),
                 binding.definitions());
         try {
-            return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
+            return ViewQueryBinder.bind(create.view().text(), create.query(), rules, create.columns(), inner);
         } catch (QueryException refused) {
             throw BindingRefusals.at(refused, create.view().position());
         }
@@ -244,9 +257,11 @@ public final class ViewDefinitionBinder {
                 rename.name(),
                 ViewBinder.names(view),
                 ViewBinder.parse(view),
+                Optional.empty(),
                 view.checksWrites(),
                 position);
-        return new Plan.RenamingView(view, create(copy, view.query(), view.dialect(), view.edition()));
+        return new Plan.RenamingView(
+                view, create(copy, view.query(), WrittenRules.of(view), view.dialect(), view.edition()));
     }
 
     /** The plan of DROP VIEW. All names are looked up before the first view is dropped. */
@@ -334,7 +349,7 @@ public final class ViewDefinitionBinder {
                     && items.entity() != null) {
                 return items.isOpen()
                         ? items.query().table().primaryKey()
-                        : items.entity().primaryKey(items.outputs().byLabel());
+                        : items.entity().primaryKey();
             }
         } catch (QueryException unreadable) {
             CallLimit.current().check();

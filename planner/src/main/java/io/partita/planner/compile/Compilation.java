@@ -180,6 +180,7 @@ final class Compilation {
                 && !NestedComments.flatten(text).equals(text)) {
             binding.warnings().add(Execution.Warning.ofEdition("a comment within a comment needs its own */"));
         }
+        MisspeltHints.check(binding);
         BoundStatement bound = bind(binding, estimator);
         binding.warnings().addAll(binding.names().additions());
         binding.warnings().addAll(binding.names().memberWarnings());

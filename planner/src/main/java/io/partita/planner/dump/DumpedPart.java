@@ -18,7 +18,15 @@ import java.util.stream.Stream;
  * @param tables the names that the chosen tables get, by their own; empty for the whole database
  * @param present the types and sequences that the target has already
  */
-public record DumpedPart(Map<String, String> tables, Set<String> present) {
+public record DumpedPart(Map<String, String> tables, Set<String> present, Purpose purpose) {
+    /** A copy goes on without what its user may not read, and says so. A dump would look complete. */
+    public enum Purpose {
+        DUMP,
+        COPY,
+        /** A copy without the time to live and the capacity of its source, which would delete its items and cost money. */
+        INERT_COPY
+    }
+
     /** The tables of these names, or everything if there are none. */
     public static DumpedPart of(List<String> names, SqlCatalog catalog) {
         return new DumpedPart(
@@ -26,7 +34,8 @@ public record DumpedPart(Map<String, String> tables, Set<String> present) {
                         .map(name -> RelationLookup.table(name, catalog).name())
                         .distinct()
                         .collect(Collectors.toMap(name -> name, name -> name)),
-                Set.of());
+                Set.of(),
+                Purpose.DUMP);
     }
 
     boolean isWhole() {

@@ -11,6 +11,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
@@ -40,7 +41,7 @@ public record DumpedSchema(
         List<SqlTable> tables = (part.isWhole()
                         ? catalog.tableNames().stream().filter(name -> !SystemTable.contains(name))
                         : part.tables().keySet().stream().sorted())
-                .map(name -> requireReadable(catalog.settled(catalog.table(name), TableIntent.READ, options)))
+                .map(name -> requireReadable(catalog.settled(catalog.table(name), TableIntent.READ, options), part))
                 .toList();
         DumpedSequences sequences = new DumpedSequences(
                 part.sequences(tables, catalog),
@@ -65,6 +66,8 @@ public record DumpedSchema(
             after.addAll(dumped.uniques());
             constraints.addAll(dumped.constraints(hasRows));
             replicas.addAll(part.isWhole() ? dumped.replicas() : List.of());
+            table.schemaWarning().ifPresent(warnings::add);
+            warnings.addAll(dumped.notes());
             warnings.addAll(dumped.foreignKeysLeftOut());
             dumped.omissions(catalog.attachments(table.name())).ifPresent(warnings::add);
             dumped.localTimes().ifPresent(warnings::add);
@@ -105,10 +108,14 @@ public record DumpedSchema(
     }
 
     /** A dump without the rules of a table would look complete. */
-    private static SqlTable requireReadable(SqlTable table) {
-        table.schemaWarning().ifPresent(fault -> {
-            throw new QueryException(QueryErrorCode.INVALID_DEFINITION, fault);
-        });
+    private static SqlTable requireReadable(SqlTable table, DumpedPart part) {
+        boolean hasPlainKey =
+                table.definition().key().attributes().stream().noneMatch(key -> Hidden.isName(key.name()));
+        table.schemaWarning()
+                .filter(fault -> part.purpose() == DumpedPart.Purpose.DUMP || !hasPlainKey)
+                .ifPresent(fault -> {
+                    throw new QueryException(QueryErrorCode.INVALID_DEFINITION, fault);
+                });
         if (SystemTable.holdsDriverState(table.name())) {
             throw new QueryException(
                     QueryErrorCode.INVALID_DEFINITION,

@@ -1,8 +1,14 @@
 package io.partita.planner.dump;
 
+import io.partita.engine.api.capacity.CapacitySettings;
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.model.catalog.CapacityText;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -10,6 +16,7 @@ import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -18,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,17 +36,72 @@ final class DumpedTable {
     private final String name;
     private final DefinitionText text;
     private final DumpedSequences sequences;
+    private final List<String> notes = new ArrayList<>();
 
     DumpedTable(SqlTable source, DumpedPart part, SqlCatalog catalog, DumpedSequences sequences) {
         this.part = part;
         this.table = part.renamed(source, catalog);
         this.name = RuleText.ofName(table.name());
         this.sequences = sequences;
+        TableDefinition definition =
+                readable("capacity", () -> catalog.withCapacity(source.definition()), source.definition());
+        TimeToLive expiry = readable("time to live", () -> catalog.timeToLive(source.name()), TimeToLive.NONE);
+        if (part.purpose() != DumpedPart.Purpose.DUMP) {
+            noteCosts(definition.settings(), expiry);
+        }
+        if (part.purpose() == DumpedPart.Purpose.INERT_COPY) {
+            definition = definition.withSettings(
+                    definition.settings().withThroughput(null, Map.of()).withCapacity(CapacitySettings.NONE));
+            expiry = TimeToLive.NONE;
+        }
         this.text = DefinitionText.forDump(
-                catalog.withCapacity(source.definition()).withName(table.name()),
-                catalog.timeToLive(source.name()),
-                catalog.historyDays(source.name()),
+                definition.withName(table.name()),
+                expiry,
+                readable("point-in-time recovery", () -> catalog.historyDays(source.name()), 0),
                 sequences.identityOptions(table));
+    }
+
+    private <T> T readable(String setting, Supplier<T> reading, T otherwise) {
+        try {
+            return reading.get();
+        } catch (QueryException failure) {
+            if (!failure.isDenial() || part.purpose() == DumpedPart.Purpose.DUMP) {
+                throw failure;
+            }
+            notes.add("the copy has no " + setting + ", because this user may not read that of the source");
+            return otherwise;
+        }
+    }
+
+    private void noteCosts(TableSettings settings, TimeToLive expiry) {
+        boolean isInert = part.purpose() == DumpedPart.Purpose.INERT_COPY;
+        String cure = isInert ? "; --settings keep copies that" : "; --settings drop leaves that out";
+        if (expiry.attribute() != null) {
+            notes.add((isInert
+                            ? "the copy keeps its items when they expire by "
+                            : "the copy deletes its items when they expire by ")
+                    + expiry.attribute()
+                    + cure);
+        }
+        String units = Stream.concat(
+                        Stream.of(Dimension.TABLE),
+                        table.definition().indexes().stream()
+                                .filter(IndexDefinition::isGlobal)
+                                .map(IndexDefinition::name))
+                .flatMap(index -> CapacityText.options(settings, index).stream())
+                .collect(Collectors.joining(", "));
+        if (!units.isEmpty()) {
+            notes.add((isInert
+                            ? "the copy is on demand, and its source has "
+                            : "the copy is charged for the capacity of its source: ")
+                    + units
+                    + cure);
+        }
+    }
+
+    /** What a copy takes over or leaves out that its user may not expect. */
+    List<String> notes() {
+        return notes;
     }
 
     static String names(Collection<String> names) {
@@ -48,11 +111,11 @@ final class DumpedTable {
     List<String> creation() {
         List<String> statements = new ArrayList<>(List.of(text.statement()));
         statements.addAll(sequences.after(table));
-        CatalogNotes notes = table.rules().declarations().notes();
+        CatalogNotes declared = table.rules().declarations().notes();
         new TreeMap<>(table.rules().declarations().idleIndexes())
                 .forEach((index, columns) ->
                         statements.add("CREATE INDEX " + RuleText.ofName(index) + " ON " + name + " USING "
-                                + Optional.ofNullable(notes.methods().get(TableKeys.indexName(index)))
+                                + Optional.ofNullable(declared.methods().get(TableKeys.indexName(index)))
                                         .filter(method -> !method.equals("BTREE"))
                                         .orElse("gin")
                                 + " " + names(columns)));

@@ -39,7 +39,6 @@ import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.execute.schema.change.TableRehearsal;
 import io.partita.planner.execute.schema.restore.TableAdoption;
-import io.partita.planner.execute.write.EntityItems;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.QueriedItems;
 import io.partita.planner.execute.write.ReturnedRows;
@@ -193,6 +192,7 @@ public final class PlanExecutor {
         }
         if (plan instanceof Plan.Defining defining) {
             execution.checkRunning();
+            execution.meter().allowReads(Double.POSITIVE_INFINITY);
             DatabaseStore.requireCurrent(catalog.databases());
             ShortNames.check(defining, execution);
             if (defining instanceof Plan.OfBackups backups) {
@@ -685,10 +685,7 @@ public final class PlanExecutor {
         Function<Plan.Reading, RowCursor> rows =
                 query -> shared == null ? allRows(query, own) : QueryOpener.openAll(query, catalog, own.in(shared));
         if (write instanceof WritePlan.EachFound found) {
-            RowSource items = new QueriedItems(rows.apply(found.query()), found.attributes());
-            return found.table().entity() == null
-                    ? items
-                    : new EntityItems(items, found.table().entity(), context.arguments());
+            return new QueriedItems(rows.apply(found.query()), found.attributes());
         }
         return write instanceof WritePlan.PutEach put
                 ? new QueriedItems(rows.apply(put.query()), put.attributes())

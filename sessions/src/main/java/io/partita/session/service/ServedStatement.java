@@ -1,6 +1,7 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.Consumed;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
@@ -53,8 +54,15 @@ final class ServedStatement {
     }
 
     Reply.Effects effects() {
+        Consumed total = execution.total().consumed();
         return new Reply.Effects(
-                execution.tally(), execution.warnings(), execution.drawn().own(), 0, execution.settingCalls());
+                execution.tally(),
+                execution.warnings(),
+                execution.drawn().own(),
+                0,
+                execution.settingCalls(),
+                total.readUnits(),
+                total.writeUnits());
     }
 
     void countAs(CountedStatement statement) {

@@ -52,7 +52,8 @@ public record SessionLimits(int sessions, long heapBytes) {
                         Math.min(work.maxSpillBytes(), SPILL_BYTES / 2),
                         work.maxRecursionDepth(),
                         work.isCostFixed(),
-                        Math.min(asked.maxIntermediateBytes(), heapBytes / 4)));
+                        Math.min(asked.maxIntermediateBytes(), heapBytes / 4),
+                        work.maxWriteUnits()));
     }
 
     /** Refuses a row whose message could exhaust the heap of this process. */

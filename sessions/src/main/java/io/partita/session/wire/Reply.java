@@ -17,15 +17,27 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
      * What the execution has done so far beside its result.
      *
      * @param definition the mark of the definition that the request has executed, or 0
+     * @param readUnits with those of samples and checks, which the tally lacks
      */
     public record Effects(
             Execution.Tally tally,
             List<Execution.Warning> warnings,
             DrawnNumbers.Values drawn,
             long definition,
-            List<SettingCall> settingCalls) {
+            List<SettingCall> settingCalls,
+            double readUnits,
+            double writeUnits) {
         public static final Effects NONE =
-                new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0, List.of());
+                new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0, List.of(), 0, 0);
+
+        /** An older server reports only its tally. */
+        public double allReadUnits() {
+            return Math.max(readUnits, tally.consumed().readUnits());
+        }
+
+        public double allWriteUnits() {
+            return Math.max(writeUnits, tally.consumed().writeUnits());
+        }
     }
 
     /**

@@ -149,6 +149,9 @@ final class Revisions {
             .with(DatabaseHome.class, "leader position homes")
             .adding(4, BrokenConstraint.class, "detail", "")
             .adding(4, SessionRequest.Settings.class, "loadRows", 0L)
+            .adding(4, WorkLimits.class, "maxWriteUnits", 0L)
+            .adding(4, Reply.Effects.class, "readUnits", 0.0)
+            .adding(4, Reply.Effects.class, "writeUnits", 0.0)
             .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)
             .adding(4, SessionOptions.ScanPolicy.class, "AUTO", SessionOptions.ScanPolicy.REJECT);
 

@@ -51,7 +51,9 @@ class MessagesTest {
                     List.of(new Execution.Warning("01P01", "a scan")),
                     new DrawnNumbers.Values(Map.of("s", 1L), "s"),
                     5,
-                    List.of()),
+                    List.of(),
+                    0,
+                    0),
             new Reply.Standing(Reply.Held.WORK, 1, false, DatabaseHome.NONE));
 
     static SessionRequest execute(List<@Nullable AttributeValue> values) {

@@ -51,6 +51,13 @@ final class CopyTableCommand implements Callable<Integer> {
                     "What happens to an item whose key the target has. Without it, the table of the target has to be new or empty.")
     private TableCopy.@Nullable OnTakenKey conflict;
 
+    @Option(
+            names = "--settings",
+            paramLabel = "keep|drop",
+            description =
+                    "Whether a new table gets the time to live and the capacity of its source. Default: drop in edition 3, else keep.")
+    private TableCopy.@Nullable Settings settings;
+
     @Mixin
     private DatabaseOptions database;
 
@@ -60,7 +67,10 @@ final class CopyTableCommand implements Callable<Integer> {
                 pair.paced(database.address(pair.targetUrl()), ConnectionProperty.WRITE_UNITS_PER_SECOND, rate);
         try (TableEnd source = pair.source(database, readRate);
                 TableEnd target = pair.target(database, address, source)) {
-            specification.commandLine().getOut().println(new TableCopy(source, target, conflict, database::note).run());
+            specification
+                    .commandLine()
+                    .getOut()
+                    .println(new TableCopy(source, target, conflict, settings, database::note).run());
         } catch (ParameterException mistake) {
             throw mistake;
         } catch (RuntimeException failure) {

@@ -32,9 +32,20 @@ public abstract class CallLimit {
         T make() throws E;
     }
 
-    /** The limit that stops no call, for what has to be tidied up after a cancellation. */
+    /** A limit that stops no call, for what has to be tidied up after a cancellation. Its calls are billed to the current one. */
     public static CallLimit none() {
-        return NONE;
+        CallLimit payer = current();
+        return new CallLimit() {
+            @Override
+            public @Nullable RuntimeException reasonToStop(long waitedNanos) {
+                return null;
+            }
+
+            @Override
+            public void billed(double readUnits, double writeUnits) {
+                payer.billed(readUnits, writeUnits);
+            }
+        };
     }
 
     /** The limit of the calling thread. Outside of {@link #apply}, it never stops a call. */
@@ -51,6 +62,9 @@ public abstract class CallLimit {
 
     /** A store calls this in the calling thread, between the steps of a call that builds an index. It may ask the store how far that has come. */
     public void whileBuilding() {}
+
+    /** A store at an endpoint calls this with the capacity of each request, also of those that it makes for its own ends. Any thread may. */
+    public void billed(double readUnits, double writeUnits) {}
 
     /** Makes calls in this thread under this limit, which replaces the current one meanwhile. */
     public final <T extends @Nullable Object, E extends Exception> T apply(Calls<T, E> calls) throws E {

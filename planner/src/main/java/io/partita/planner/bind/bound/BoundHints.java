@@ -1,5 +1,6 @@
 package io.partita.planner.bind.bound;
 
+import io.partita.planner.model.entity.EntityRules;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.PathRules;
@@ -28,7 +29,8 @@ public record BoundHints(
                 choice.estimate(),
                 choice.considered(),
                 choice.advice(),
-                choice.departure().replacesKeys() ? access.withScanPolicy(SessionOptions.ScanPolicy.ALLOW) : access);
+                (choice.departure().replacesKeys() ? access.withScanPolicy(SessionOptions.ScanPolicy.ALLOW) : access)
+                        .trusting(choice.departure().trusted()));
     }
 
     /**
@@ -42,5 +44,10 @@ public record BoundHints(
                 .map(value -> new RowNode.SortTerm(value, true, false))
                 .toList();
         return order.isEmpty() ? items : new RowNode.Sort(items, order, kept);
+    }
+
+    /** The same with the rules that a read may trust. */
+    public BoundHints trusting(@Nullable EntityRules trusted) {
+        return new BoundHints(rules.trusting(trusted), access, consistent);
     }
 }

@@ -2,6 +2,7 @@ package io.partita.planner.bind.bound;
 
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.entity.EntityRules;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.ColumnDescription;
@@ -61,4 +62,10 @@ public record BoundQuery(
 
     /** {@code COUNT(*)} alone. */
     public record CountOfItems() implements Output {}
+
+    /** The same with other conditions, and with the rules that its reads may trust. */
+    public BoundQuery with(List<Scalar> newConjuncts, @Nullable EntityRules trusted) {
+        return new BoundQuery(
+                table, index, newConjuncts, output, order, offset, limit, hints.trusting(trusted), columns, position);
+    }
 }

@@ -208,6 +208,24 @@ public record Binding(
                 definitions);
     }
 
+    /** The same for another text of the same view. */
+    public Binding ofText(String other) {
+        return new Binding(
+                other,
+                catalog,
+                options,
+                parameters,
+                literals,
+                views,
+                hints,
+                warnings,
+                names,
+                sideEffects,
+                work,
+                stages,
+                definitions);
+    }
+
     /** The same for a part of the text that is written in another dialect. */
     public Binding in(SessionOptions.Dialect dialect) {
         return in(options.withDialect(dialect));

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param opened all views so far; shared, too
  * @param ofEdition the views whose query has another meaning in another edition, each with the first edition that gives it its own
  * @param traced receives the form of each expression of the outermost view; usually null
+ * @param reads shared by all levels
  */
 public record OpenViews(
         List<String> names,
@@ -28,16 +29,19 @@ public record OpenViews(
         Set<String> derived,
         Set<String> opened,
         Map<String, Integer> ofEdition,
-        @Nullable Map<Expression, ValueForm> traced) {
+        @Nullable Map<Expression, ValueForm> traced,
+        ViewReads reads) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), null);
+        return new OpenViews(
+                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), null, new ViewReads());
     }
 
     public static OpenViews tracing(Map<Expression, ValueForm> forms) {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), forms);
+        return new OpenViews(
+                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), forms, new ViewReads());
     }
 
     /**
@@ -59,7 +63,8 @@ public record OpenViews(
                             + "; let some of them read the tables themselves");
         }
         opened.add(name);
-        return new OpenViews(List.copyOf(longer), tables, derived, opened, ofEdition, names.isEmpty() ? traced : null);
+        return new OpenViews(
+                List.copyOf(longer), tables, derived, opened, ofEdition, names.isEmpty() ? traced : null, reads);
     }
 
     public boolean isEmpty() {

@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.expression.ParsedText;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -31,7 +32,10 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
     /** Binds a path, steps or the cast that is part of an arrow. Returns null if the dialect makes no difference. */
     @Nullable
     Scalar bind(Expression written) {
-        if (written instanceof FunctionCall call
+        Scalar inText = written instanceof PathExpression path ? inJsonText(path) : null;
+        if (inText != null) {
+            return inText;
+        } else if (written instanceof FunctionCall call
                 && call.name().text().equals("SUBSCRIPT")
                 && call.arguments().size() >= 2
                 && call.arguments().size() <= 3) {
@@ -56,6 +60,36 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             return steps(base, into.steps());
         }
         return expressions.orArray(written) instanceof PathExpression path ? path(path) : null;
+    }
+
+    /** Binds arrows after an attribute in which the sample shows JSON text; returns null for any other path. */
+    private @Nullable Scalar inJsonText(PathExpression path) {
+        List<PathStep> steps = path.steps();
+        int names = (int) steps.stream()
+                .takeWhile(step -> !Arrows.isArrow(step) || !Arrows.isWritten(step, path))
+                .count();
+        if (names == steps.size()
+                || names > 1
+                || scope == null
+                || scope.hasOnlySqlTables()
+                || !scope.knows(path.root())) {
+            return null;
+        }
+        Scalar base = expressions.bind(new PathExpression(path.root(), steps.subList(0, names), path.position()));
+        DocumentPlace place = DocumentPlace.of(base, scope);
+        return place.table() != null
+                        && !place.table().isSqlTable()
+                        && !isJson(base)
+                        && place.path().isTopLevel()
+                        && expressions
+                                .binding()
+                                .catalog()
+                                .samples()
+                                .forms(place.table())
+                                .showsJsonText(place.path().attribute())
+                ? PathSteps.stepInto(
+                        new Scalar.Call(ParsedText.JSON, List.of(base)), steps.subList(names, steps.size()))
+                : null;
     }
 
     /** In the dialect {@code sql}, only a subscript right after a column may be that of an array. */

@@ -137,7 +137,7 @@ final class FromBinder {
         ViewBinder views = new ViewBinder(binding, ViewQueryBinder::bind);
         Named named = views.find(reference);
         if (named instanceof View view) {
-            return view(name, reference, views.bind(view, reference.position(), own));
+            return view(name, reference, views.bind(view, reference, own));
         }
         SqlTable table = binding.catalog().withCollectionSizes((SqlTable) named);
         IndexDefinition index =

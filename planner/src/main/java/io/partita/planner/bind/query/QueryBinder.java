@@ -45,7 +45,7 @@ public final class QueryBinder {
         if (named instanceof SqlTable table) {
             return ofItems(query, new SingleTableBinder(binding, select, from, table));
         }
-        return views.bind((View) named, from.position(), select.hints()) instanceof BoundView.OfItems view
+        return views.bind((View) named, from, select.hints()) instanceof BoundView.OfItems view
                 ? ofItems(query, new SingleTableBinder(binding, select, from, view))
                 : new RelationBinder(binding).statement(query);
     }

@@ -113,7 +113,7 @@ public final class SingleTableQuery {
     }
 
     /** Whether it is the call of an aggregate or a window function. */
-    static boolean combinesRows(Expression expression) {
+    public static boolean combinesRows(Expression expression) {
         return expression instanceof FunctionCall call
                 && (call.over().isPresent() || AggregateNames.find(call.name().text()) != null);
     }

@@ -9,17 +9,20 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.view.BoundView;
+import io.partita.planner.bind.view.WrittenRules;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Binds the query that defines a view: as items of one table where it can, and else as a derived table. */
 public final class ViewQueryBinder {
@@ -28,10 +31,12 @@ public final class ViewQueryBinder {
     /**
      * Binds a definition.
      *
+     * @param rules its clause WITH RULES, or null
      * @param names of the columns, or empty
      * @param inner the binding of the definition's own text
      */
-    public static BoundView bind(String view, Query query, List<Identifier> names, Binding inner) {
+    public static BoundView bind(
+            String view, Query query, @Nullable WrittenRules rules, List<Identifier> names, Binding inner) {
         // To try again at each use would multiply the work with each view that reads another.
         if (isOfOneTable(query) && !inner.views().derived().contains(view)) {
             BoundStatement bound = new QueryBinder(inner).bind(query);
@@ -39,11 +44,19 @@ public final class ViewQueryBinder {
                     && isPlain(queried.query())
                     && queried.query().conjuncts().stream().noneMatch(Scalar::isVolatile)) {
                 BoundQuery items = named(queried.query(), names, inner);
+                if (rules != null) {
+                    items = items.with(
+                            items.conjuncts(),
+                            new ViewRuleBinder(inner.ofText(rules.source()), new BoundView.OfItems(view, items))
+                                    .bind(rules.clause()));
+                }
                 BoundView.OfItems plain = new BoundView.OfItems(view, items);
-                List<ColumnDescription> columns =
-                        plain.isOpen() || plain.entity() == null ? items.columns() : typedByOwnItems(items, inner);
+                List<ColumnDescription> columns = hasOwnTypes(plain) ? typedByOwnItems(items, inner) : items.columns();
                 return new BoundView.OfItems(view, items.with(items.output(), ofView(view, columns)));
             }
+        }
+        if (rules != null) {
+            throw ViewRuleBinder.misplaced(rules.clause());
         }
         BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names, inner);
         inner.views().derived().add(view);
@@ -51,24 +64,40 @@ public final class ViewQueryBinder {
                 new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
     }
 
-    /** Entities of one table may use one attribute for values of different types. */
+    /** Entities of one table may use one attribute for values of different types. Only then is the larger sample worth its cost. */
+    private static boolean hasOwnTypes(BoundView.OfItems view) {
+        BoundQuery query = view.query();
+        return !view.isOpen()
+                && !query.table().isSqlTable()
+                && query.columns().stream().anyMatch(column -> column.isSampled() && column.type() == SqlType.ANY)
+                && (view.entity() != null
+                        || query.conjuncts().stream()
+                                .map(KeyTerm::of)
+                                .anyMatch(term -> term instanceof KeyTerm.Prefix
+                                        && query.table().definition().key().contains(term.attribute())));
+    }
+
     private static List<ColumnDescription> typedByOwnItems(BoundQuery view, Binding binding) {
-        List<Item> sample = view.columns().stream().anyMatch(ColumnDescription::isSampled)
-                ? binding.catalog().samples().itemsOf(view.table())
-                : List.of();
-        Arguments arguments = Arguments.planning();
-        Map<String, SqlType> types = InferredTypes.of(
-                sample.stream().filter(item -> selects(view, item, arguments)).toList());
+        List<Item> sample = binding.catalog().samples().itemsOf(view.table(), true);
+        Map<String, SqlType> types = InferredTypes.of(membersAmong(sample, view.conjuncts()));
         return view.columns().stream()
-                .map(column -> column.isSampled() && column.attribute() != null && !sample.isEmpty()
-                        ? column.sampledAs(types.getOrDefault(column.attribute(), SqlType.ANY))
+                .map(column -> column.isSampled() && column.attribute() != null && types.containsKey(column.attribute())
+                        ? column.sampledAs(types.get(column.attribute()))
                         : column)
                 .toList();
     }
 
-    private static boolean selects(BoundQuery view, Item item, Arguments arguments) {
+    /** The sampled items that meet the conditions of a view. */
+    public static List<Item> membersAmong(List<Item> sample, List<Scalar> conjuncts) {
+        Arguments arguments = Arguments.planning();
+        return sample.stream()
+                .filter(item -> selects(conjuncts, item, arguments))
+                .toList();
+    }
+
+    private static boolean selects(List<Scalar> conjuncts, Item item, Arguments arguments) {
         try {
-            return view.conjuncts().stream().allMatch(conjunct -> conjunct.isTrue(item, arguments));
+            return conjuncts.stream().allMatch(conjunct -> conjunct.isTrue(item, arguments));
         } catch (QueryException ofAnotherEntity) {
             return false;
         }

@@ -75,13 +75,14 @@ public final class HintBinder {
                 segments > 0 || segment != null,
                 binding.options().isInUtc(),
                 onlyIndex == null ? binding.catalog().deniedRanges(scope.table()) : Set.of(),
-                onlyIndex == null && distrustsTimes());
+                onlyIndex == null && distrustsTimes(),
+                inner == null ? null : inner.rules().trusted());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
         boolean pinsPath =
                 namedOnly || consistent || onlyIndex != null || !withoutIndexes.isEmpty() || rules.wantsSegments();
         return new BoundHints(
                 rules,
-                new AccessHints(settled, segments, units, segment, pinsPath, scope.alias()),
+                new AccessHints(settled, segments, units, segment, pinsPath, scope.alias(), List.of()),
                 consistent ? Boolean.TRUE : null);
     }
 
@@ -144,7 +145,7 @@ public final class HintBinder {
             default ->
                 throw BindingRefusals.invalid(
                         "there is no hint " + hint.name()
-                                + "; there are SCAN, SEGMENTS, SEGMENT, CONSISTENT, INDEX, NO_INDEX and BUDGET",
+                                + "; there are SCAN, SEGMENTS, SEGMENT, CONSISTENT, INDEX, NO_INDEX and BUDGET, and for a write DRY_RUN, RATE and JOB",
                         hint.position());
         }
     }

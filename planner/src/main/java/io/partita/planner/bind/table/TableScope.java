@@ -275,6 +275,14 @@ public final class TableScope implements Scope {
                 : null;
     }
 
+    /** The declared or sampled type of an attribute. A view may know it better than its table. */
+    public SqlType shownType(String attribute) {
+        int ofView = view == null ? -1 : view.scalars().indexOf(new Scalar.Attribute(Path.of(attribute)));
+        return ofView >= 0 && view.columns().get(ofView).isSampled()
+                ? view.columns().get(ofView).type()
+                : names.type(table, attribute);
+    }
+
     /** The column that a scalar over an item is, with the type that metadata shows. */
     public ColumnDescription describe(String label, Scalar scalar) {
         String attribute = attribute(scalar);
@@ -284,12 +292,9 @@ public final class TableScope implements Scope {
                     ? computed.at(nested.path().toString())
                     : computed;
         }
-        int ofView = view == null ? -1 : view.scalars().indexOf(scalar);
         return new ColumnDescription(
                         label,
-                        ofView >= 0 && view.columns().get(ofView).isSampled()
-                                ? view.columns().get(ofView).type()
-                                : names.type(table, attribute),
+                        shownType(attribute),
                         table.name(),
                         attribute,
                         column(attribute).isEmpty())

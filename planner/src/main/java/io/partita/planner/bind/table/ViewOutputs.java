@@ -70,7 +70,7 @@ public record ViewOutputs(String view, List<ColumnDescription> columns, List<Sca
      *
      * @throws QueryException UNKNOWN_COLUMN
      */
-    int get(Identifier name) {
+    public int get(Identifier name) {
         return find(name)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,

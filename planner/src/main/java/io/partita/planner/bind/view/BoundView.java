@@ -1,13 +1,20 @@
 package io.partita.planner.bind.view;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.bound.BoundQuery;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.ViewReads;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.entity.Entity;
+import io.partita.planner.model.entity.EntityRules;
+import io.partita.planner.model.entity.StatedEquations;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +36,61 @@ public sealed interface BoundView {
             return query.output() instanceof BoundQuery.AllAttributes;
         }
 
-        /** Returns null unless it states how keys are made. */
+        /** The rules of its clause, or of the view that it reads, or those among its conditions. Returns null if it is no entity view. */
         public @Nullable Entity entity() {
-            return query.table().isSqlTable() || query.index() != null
+            EntityRules clause = query.hints().rules().trusted();
+            StatedEquations stated = stated();
+            EntityRules rules =
+                    clause != null ? clause.of(name, query.conjuncts()) : stated == null ? null : stated.rules(name);
+            return rules == null
                     ? null
-                    : Entity.of(
-                            name,
-                            query.table().definition(),
-                            query.conjuncts(),
-                            isOpen() ? Map.of() : outputs().byLabel());
+                    : new Entity(rules, query.table().definition().key(), query.conjuncts(), shown());
+        }
+
+        private @Nullable StatedEquations stated() {
+            return query.table().isSqlTable()
+                            || query.index() != null
+                            || query.hints().rules().trusted() != null
+                    ? null
+                    : StatedEquations.among(query.conjuncts(), query.table().definition(), shown());
+        }
+
+        private Map<String, Scalar> shown() {
+            return isOpen() ? Map.of() : outputs().byLabel();
+        }
+
+        /**
+         * The view as one reference reads it.
+         *
+         * @param isOfAbsence whether a write depends on the rows that the read does not find, so that it trusts no rule
+         * @param refuses whether such a write fails at a member that the view hides
+         */
+        OfItems asRead(boolean isOfAbsence, boolean refuses) {
+            StatedEquations stated = stated();
+            EntityRules clause = query.hints().rules().trusted();
+            return new OfItems(
+                    name,
+                    query.with(
+                            stated == null ? query.conjuncts() : stated.watched(name, isOfAbsence && refuses),
+                            isOfAbsence || clause == null ? null : clause.of(name, query.conjuncts())));
+        }
+
+        /** The same with a further column for each of some attributes. */
+        OfItems exposing(List<String> attributes) {
+            if (attributes.isEmpty() || isOpen()) {
+                return this;
+            }
+            List<Scalar> scalars = new ArrayList<>(outputs().scalars());
+            List<ColumnDescription> columns = new ArrayList<>(columns());
+            for (String attribute : attributes) {
+                scalars.add(new Scalar.Attribute(Path.of(attribute)));
+                columns.add(new ColumnDescription(
+                        ViewReads.storedName(attribute),
+                        SqlType.ANY,
+                        query.table().name(),
+                        attribute));
+            }
+            return new OfItems(name, query.with(new BoundQuery.Columns(scalars, false), columns));
         }
 
         /** The names of the view in a statement. */

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.ViewReads;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
@@ -19,6 +20,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Views: what a name in FROM stands for, and the definition behind it. */
 public final class ViewBinder {
@@ -27,7 +29,7 @@ public final class ViewBinder {
 
     /** Binds the query of a view, which may name further views. */
     public interface Queries {
-        BoundView bind(String view, Query query, List<Identifier> names, Binding inner);
+        BoundView bind(String view, Query query, @Nullable WrittenRules rules, List<Identifier> names, Binding inner);
     }
 
     public ViewBinder(Binding binding, Queries queries) {
@@ -63,6 +65,17 @@ public final class ViewBinder {
      * @throws QueryException if it cannot be read any more
      */
     public BoundView bind(View view, Position position, List<Hint> hints) {
+        return bind(view, position, hints, false);
+    }
+
+    /** The same for a view that a query names. */
+    public BoundView bind(View view, TableReference reference, List<Hint> hints) {
+        ViewReads reads = binding.views().reads();
+        BoundView bound = bind(view, reference.position(), hints, reads.isOfAbsence(reference));
+        return bound instanceof BoundView.OfItems items ? items.exposing(reads.exposed(reference)) : bound;
+    }
+
+    private BoundView bind(View view, Position position, List<Hint> hints, boolean isOfAbsence) {
         SegmentHint.refuse(hints);
         if (view.successor() != null
                 && binding.catalog().exactly(view.successor().after().table()) instanceof SqlTable table) {
@@ -77,11 +90,13 @@ public final class ViewBinder {
         }
         BoundView bound;
         try {
-            bound = bindText(view, position, hints);
+            bound = bindText(view, position, hints, isOfAbsence);
         } catch (QueryException refused) {
-            return bind(replacement(view).orElseThrow(() -> refused), position, hints);
+            return bind(replacement(view).orElseThrow(() -> refused), position, hints, isOfAbsence);
         }
-        return replacement(view).map(now -> bind(now, position, hints)).orElse(bound);
+        return replacement(view)
+                .map(now -> bind(now, position, hints, isOfAbsence))
+                .orElse(bound);
     }
 
     /** The binder may have waited for a change of a table, or learnt of one, which the view has followed. */
@@ -93,15 +108,22 @@ public final class ViewBinder {
                 : Optional.empty();
     }
 
-    private BoundView bindText(View view, Position position, List<Hint> hints) {
+    private BoundView bindText(View view, Position position, List<Hint> hints, boolean isOfAbsence) {
         try {
             if (view.fault() != null) {
                 throw new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN, view.fault() + "; replace it with CREATE OR REPLACE VIEW");
             }
             Binding inner = binding.within(view, hints);
-            return binding.names()
-                    .inView(inner.options(), () -> queries.bind(view.name(), parse(view), names(view), inner));
+            WrittenRules rules = WrittenRules.of(view);
+            Query query = parse(view, rules);
+            ViewReads reads = binding.views().reads();
+            if (!isOfAbsence) {
+                reads.allowFewerRows(query);
+            }
+            BoundView bound = binding.names()
+                    .inView(inner.options(), () -> queries.bind(view.name(), query, rules, names(view), inner));
+            return bound instanceof BoundView.OfItems items ? items.asRead(isOfAbsence, reads.refusesHidden()) : bound;
         } catch (QueryException refused) {
             boolean isOfViews = refused.code() == QueryErrorCode.INVALID_DEFINITION;
             String message = String.valueOf(refused.getMessage());
@@ -118,17 +140,31 @@ public final class ViewBinder {
      * @throws QueryException SYNTAX
      */
     public static Query parse(View view) {
+        return parse(view, WrittenRules.of(view));
+    }
+
+    private static Query parse(View view, @Nullable WrittenRules rules) {
+        String text = view.withoutOption();
+        if (parse(
+                        rules == null
+                                ? text
+                                : text.substring(0, text.length() - rules.rest().length()),
+                        view)
+                instanceof Statement.QueryStatement query) {
+            return query.query();
+        }
+        throw new QueryException(QueryErrorCode.SYNTAX, "its definition is no query");
+    }
+
+    /** Parses a text in the dialect of a view. */
+    static Statement parse(String text, View view) {
         try {
-            if ((view.dialect().has(Meaning.POSTGRESQL_NAMES)
-                            ? StatementParser.parsePostgresql(view.withoutOption())
-                            : StatementParser.parse(view.withoutOption()))
-                    instanceof Statement.QueryStatement query) {
-                return query.query();
-            }
+            return view.dialect().has(Meaning.POSTGRESQL_NAMES)
+                    ? StatementParser.parsePostgresql(text)
+                    : StatementParser.parse(text);
         } catch (SyntaxException malformed) {
             throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
         }
-        throw new QueryException(QueryErrorCode.SYNTAX, "its definition is no query");
     }
 
     /** The names that a view lists for its columns; empty if it has those of its query. */

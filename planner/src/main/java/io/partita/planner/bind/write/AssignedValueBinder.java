@@ -64,7 +64,11 @@ final class AssignedValueBinder {
                 && table.definition().columns().stream()
                         .noneMatch(column -> column.name().equals(name))
                 && expiresBy(binding, table, name);
-        return new StoredForm(name, isExpiry ? SqlType.NUMBER : shown, isExpiry ? StoredForm.Origin.EXPIRY : origin);
+        return new StoredForm(
+                name,
+                isExpiry ? SqlType.NUMBER : shown,
+                isExpiry ? StoredForm.Origin.EXPIRY : origin,
+                new WrittenForms(binding, table).leavesOutNull());
     }
 
     private static boolean expiresBy(Binding binding, SqlTable table, String attribute) {
@@ -117,11 +121,19 @@ final class AssignedValueBinder {
         } else if (value.isConstant()) {
             return new WritePlan.Given(time(expressions, expression, value, column));
         }
-        AttributePaths paths = AttributePaths.of(List.of(value));
-        if (paths.isWhole()) {
+        if (AttributePaths.of(List.of(value)).isWhole()) {
             throw BindingRefusals.invalid(
                     "an item cannot be assigned to an attribute of itself", expression.position());
         }
+        return of(value);
+    }
+
+    /** The same for a value that is bound and checked. */
+    UpdateValue of(Scalar value) {
+        if (value.isConstant()) {
+            return new WritePlan.Given(value);
+        }
+        AttributePaths paths = AttributePaths.of(List.of(value));
         UpdateValue form = StoreForms.of(value, target, column);
         return form == null
                 ? new WritePlan.Computed(value)

@@ -2,6 +2,7 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Position;
@@ -42,6 +43,7 @@ final class AssignmentBinder {
     private final ExpressionBinder expressions;
     private final Scope scope;
     private final ColumnRules columns;
+    private final WrittenForms forms;
 
     AssignmentBinder(Binding binding, SqlTable table, TableScope targets, Scope scope) {
         this.targets = targets;
@@ -49,6 +51,7 @@ final class AssignmentBinder {
         this.table = table;
         this.expressions = new ExpressionBinder(binding, scope);
         this.scope = scope;
+        this.forms = new WrittenForms(binding, table);
         this.columns = ColumnRules.of(table.description().definition());
     }
 
@@ -76,7 +79,44 @@ final class AssignmentBinder {
                         expressions));
             }
         }
+        if (table.entity() != null) {
+            table.entity().rules().stamps().forEach((attribute, value) -> {
+                if (assignments.stream()
+                        .noneMatch(assignment -> assignment.path().attribute().equals(attribute))) {
+                    assignments.add(stamp(attribute, value));
+                }
+            });
+            new EntityAdvice(binding, table)
+                    .ofUpdate(assignments.stream()
+                            .map(each -> each.path().attribute())
+                            .toList());
+        }
         return assignments;
+    }
+
+    /** What a rule ON UPDATE assigns. */
+    private Assignment stamp(String attribute, Scalar value) {
+        Path path = Path.of(attribute);
+        SqlType type = expressions.types().of(value);
+        StoredForm.Origin origin = type.isTimestamp() ? StoredForm.Origin.TIME : StoredForm.Origin.CAST;
+        return new WritePlan.SetTo(
+                path,
+                new AssignedValueBinder(expressions, path, columns.of(attribute))
+                        .of(forms.stated(attribute) == null ? forms.of(attribute, value, type, true) : value),
+                columns.of(attribute),
+                form(path, origin));
+    }
+
+    /** Text that a rule has given its form stays as it is. */
+    private StoredForm form(Path path, StoredForm.Origin origin) {
+        return AssignedValueBinder.form(
+                binding,
+                table,
+                path.toString(),
+                path.isTopLevel() ? targets.shownType(path.attribute()) : SqlType.ANY,
+                path.isTopLevel() && forms.stated(path.attribute()) instanceof AttributeValue.StringValue
+                        ? StoredForm.Origin.CAST
+                        : origin);
     }
 
     private Path path(Expression.PathExpression expression, Use use) {
@@ -138,7 +178,7 @@ final class AssignmentBinder {
         }
         return new WritePlan.SetTo(
                 path,
-                new WritePlan.Computed(document),
+                new WritePlan.Computed(forms.of(path.attribute(), document, SqlType.JSON, true)),
                 columns.of(path.attribute()),
                 new StoredForm(path.toString(), SqlType.ANY, StoredForm.Origin.CAST));
     }
@@ -217,7 +257,6 @@ final class AssignmentBinder {
                 && binder.types().of(value) == SqlType.JSON) {
             value = JsonCoercion.MEMBER.of(value);
         }
-        SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
         if (table.column(path.attribute()).filter(Column::isDocument).isPresent()) {
             binding.parameters().keepText(written);
         }
@@ -225,12 +264,13 @@ final class AssignmentBinder {
         boolean standsForStored = type == SqlType.JSON
                 && !(table.isSqlTable() && table.column(path.attribute()).isPresent())
                 && (binding.has(Meaning.JSON_VALUES) || !(written instanceof Expression.Cast));
-        StoredForm form = AssignedValueBinder.form(
-                binding,
-                table,
-                path.toString(),
-                shown,
-                standsForStored ? StoredForm.Origin.JSON : AssignedValueBinder.origin(written, type));
+        StoredForm form =
+                form(path, standsForStored ? StoredForm.Origin.JSON : AssignedValueBinder.origin(written, type));
+        if (path.isTopLevel()) {
+            // A cast alone converts the attribute on purpose.
+            boolean isConverted = written instanceof Expression.Cast && type == SqlType.JSON;
+            value = forms.of(path.attribute(), value, isConverted ? SqlType.ANY : type, true);
+        }
         return new WritePlan.SetTo(
                 path,
                 new AssignedValueBinder(binder, path, column)

@@ -6,9 +6,14 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.table.HintBinder;
+import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Meaning;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +55,8 @@ public final class BulkBinder {
     }
 
     /** Binds a write for which {@link #isBulk} holds. The function binds it without those hints. */
-    public static BoundStatement bind(Statement statement, Function<Statement, BoundStatement> binder) {
+    public static BoundStatement bind(
+            Binding binding, Statement statement, Function<Statement, BoundStatement> binder) {
         BulkBinder bulk = new BulkBinder(hints(statement));
         Statement plain = with(
                 statement,
@@ -62,8 +68,22 @@ public final class BulkBinder {
                         statement.position());
             }
             return new Plan.BulkWriting(
-                    writing, bulk.isDryRun, bulk.rate, bulk.job, StatementFormatter.format(with(statement, List.of())));
+                    writing,
+                    bulk.isDryRun,
+                    binding.has(Meaning.WHOLE_BUDGETS),
+                    binding.sideEffects().contains(SideEffect.MOVES_SEQUENCE) || drawsDefaults(writing.write()),
+                    bulk.rate,
+                    bulk.job,
+                    StatementFormatter.format(with(statement, List.of())));
         });
+    }
+
+    private static boolean drawsDefaults(WritePlan write) {
+        TableSequences sequences = new TableSequences(write.table());
+        return !sequences.owned().isEmpty()
+                || write.table().columns().stream()
+                        .anyMatch(column ->
+                                !TableSequences.drawnBy(column.byDefault()).isEmpty());
     }
 
     /** Returns null for a statement that is not on jobs. */
@@ -105,6 +125,8 @@ public final class BulkBinder {
             return update.hints();
         } else if (statement instanceof Statement.Delete delete) {
             return delete.hints();
+        } else if (statement instanceof Statement.CheckView check && check.repairs()) {
+            return check.hints();
         }
         return statement instanceof Statement.Merge merge ? merge.hints() : List.of();
     }
@@ -137,6 +159,8 @@ public final class BulkBinder {
         } else if (statement instanceof Statement.Delete delete) {
             return new Statement.Delete(
                     hints, delete.table(), delete.alias(), delete.using(), delete.where(), delete.returning(), at);
+        } else if (statement instanceof Statement.CheckView check) {
+            return new Statement.CheckView(check.repairs(), hints, check.view(), check.where(), at);
         }
         Statement.Merge merge = (Statement.Merge) statement;
         return new Statement.Merge(

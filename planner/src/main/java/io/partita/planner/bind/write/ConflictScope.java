@@ -7,8 +7,12 @@ import io.partita.parser.syntax.Expression.IndexStep;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -22,6 +26,7 @@ import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The names in ON CONFLICT DO UPDATE: the item that is there, and {@code EXCLUDED}, the row that was to be inserted. */
 final class ConflictScope extends ForwardingScope {
@@ -47,6 +52,14 @@ final class ConflictScope extends ForwardingScope {
         if (expression.steps().isEmpty()) {
             return ROW;
         }
+        if (table.view() != null && expression.steps().get(0) instanceof NameStep column) {
+            Scalar shown = table.resolve(new PathExpression(
+                    column.name(),
+                    expression.steps().subList(1, expression.steps().size()),
+                    expression.position()));
+            return KeyEquation.replace(
+                    shown, part -> part instanceof Scalar.Attribute stored ? ofRow(stored.path()) : null);
+        }
         List<Scalar> operands = new ArrayList<>();
         operands.add(ROW);
         for (PathStep step : expression.steps()) {
@@ -56,6 +69,31 @@ final class ConflictScope extends ForwardingScope {
                             : AttributeValue.of(name((NameStep) step, operands.size() == 1))));
         }
         return new Scalar.Call(ScalarFunctions.STEP, operands);
+    }
+
+    private static Scalar ofRow(Path path) {
+        Stream<AttributeValue> steps = path.steps().stream()
+                .map(step -> step instanceof Path.Index index
+                        ? AttributeValue.of(index.index())
+                        : AttributeValue.of(((Path.Name) step).name()));
+        return new Scalar.Call(
+                ScalarFunctions.STEP,
+                Stream.<Scalar>concat(
+                                Stream.of(ROW),
+                                Stream.concat(Stream.of(AttributeValue.of(path.attribute())), steps)
+                                        .map(Scalar.Constant::new))
+                        .toList());
+    }
+
+    /** {@code column = EXCLUDED.column}. */
+    static Statement.SetClause takingInserted(Identifier column, Position position) {
+        return new Statement.SetClause(
+                new PathExpression(column, List.of(), position),
+                new PathExpression(
+                        new Identifier("EXCLUDED", false, position),
+                        List.of(new NameStep(column, Position.NONE)),
+                        position),
+                position);
     }
 
     @Override

@@ -71,6 +71,11 @@ final class ConflictTargets {
             if (names.size() < conflict.parts().size()) {
                 return ofExpressions(conflict, uniques, table, binding);
             }
+            List<String> ofEntity =
+                    table.entity() == null ? List.of() : table.entity().primaryKey();
+            if (!ofEntity.isEmpty() && areSame(names, ofEntity)) {
+                return ConflictTarget.KEY;
+            }
             Set<String> columns = names.stream()
                     .map(name -> StatementNames.declared(table, name)
                             .map(Column::name)
@@ -110,6 +115,13 @@ final class ConflictTargets {
         }
         boolean isByKey = clause instanceof Statement.DoReplace || clause instanceof Statement.DoOverwrite;
         return isByKey ? ConflictTarget.KEY : target(true, uniques);
+    }
+
+    private static boolean areSame(List<Identifier> names, List<String> columns) {
+        return Set.copyOf(columns)
+                .equals(names.stream()
+                        .map(name -> NameMatch.of(name, columns).found())
+                        .collect(Collectors.toSet()));
     }
 
     private static ConflictTarget ofExpressions(
@@ -169,7 +181,9 @@ final class ConflictTargets {
     }
 
     private static QueryException notUnique(List<Identifier> names, Set<String> columns, SqlTable table) {
-        List<String> key = table.primaryKey();
+        List<String> key = table.entity() == null || table.entity().primaryKey().isEmpty()
+                ? table.primaryKey()
+                : table.entity().primaryKey();
         Identifier other = names.stream()
                 .filter(name -> key.stream().noneMatch(name.text()::equalsIgnoreCase))
                 .findFirst()

@@ -11,18 +11,24 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** COPY: its columns and its format. */
 public record CopyBinder(Binding binding) {
     public Plan bind(Statement.CopyFrom copy) {
+        if (binding.catalog().named(copy.table()) instanceof View view) {
+            return intoView(copy, view);
+        }
         SqlTable table = binding.table(copy.table());
         requireUnhidden();
         TableScope scope = new TableScope(binding, table, null);
@@ -40,7 +46,29 @@ public record CopyBinder(Binding binding) {
                     "table " + table.name() + " declares no columns; list the attributes after its name",
                     copy.table().position());
         }
-        return new Plan.CopyingIn(table, columns, new CopyOptions(copy.options(), true, columns, binding).format());
+        return new Plan.CopyingIn(
+                table, table.name(), columns, new CopyOptions(copy.options(), true, columns, binding).format());
+    }
+
+    private Plan intoView(Statement.CopyFrom copy, View view) {
+        WriteTarget target = WriteTarget.of(binding, copy.table(), Optional.empty());
+        ViewOutputs outputs = target.scope().view();
+        if (target.table().entity() == null) {
+            throw view.isNoTable(copy.table().position());
+        } else if (outputs == null && copy.columns().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "the view " + view.name() + " shows all attributes; list them after its name",
+                    copy.table().position());
+        }
+        List<String> columns = copy.columns().isEmpty()
+                ? outputs.columns().stream().map(ColumnDescription::label).toList()
+                : copy.columns().stream()
+                        .map(name -> outputs == null
+                                ? target.scope().attribute(name, Use.ASSIGNED)
+                                : outputs.columns().get(outputs.get(name)).label())
+                        .toList();
+        return new Plan.CopyingIn(
+                target.table(), view.name(), columns, new CopyOptions(copy.options(), true, columns, binding).format());
     }
 
     public Plan bind(Statement.CopyTo copy) {

@@ -6,7 +6,6 @@ import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ExpressionBinder;
-import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.plan.WritePlan;
@@ -30,7 +29,7 @@ public final class DeleteBinder {
         WriteScope names = new WriteScope(
                 binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints(), delete.using(), with));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
-        BoundHints hints = new HintBinder(binding, scope).bind(delete.hints());
+        BoundHints hints = target.hints(binding, delete.hints());
         WriteConditions conditions = WriteConditions.of(binding, target, names, expressions, delete.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =

@@ -36,6 +36,8 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.column.StoredForm;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.entity.Entity;
+import io.partita.planner.model.entity.RowOfView;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -67,6 +69,7 @@ public final class InsertBinder {
     private final ExpressionBinder values;
     private final RowDefaults defaults;
     private final ColumnRules rules;
+    private final WrittenForms forms;
 
     public InsertBinder(Binding binding, Insert insert) {
         this(binding, insert, List.of());
@@ -77,6 +80,7 @@ public final class InsertBinder {
         this.binding = binding;
         this.target = WriteTarget.of(binding, insert.table(), insert.alias());
         this.table = target.table();
+        this.forms = new WrittenForms(binding, table);
         this.insert = insert.with(withColumns(insert));
         this.scope = target.scope().view() == null ? target.scope() : new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
@@ -100,6 +104,7 @@ public final class InsertBinder {
         Statement.InsertSource source = written.source();
         boolean isOfView = target.scope().view() != null;
         if (isOfView
+                && table.entity() == null
                 && (source instanceof InsertValue
                         || written.onConflict()
                                 .filter(clause -> !(clause instanceof Statement.DoNothing))
@@ -126,20 +131,30 @@ public final class InsertBinder {
 
     public BoundStatement bind() {
         if (StoredInsert.isAskedFor(insert)) {
+            if (target.scope().view() != null && insert.source() instanceof InsertValue) {
+                throw new QueryException(
+                        QueryErrorCode.WRONG_OBJECT,
+                        "a view takes no stored items; write the table " + table.name() + " itself",
+                        insert.table().position());
+            }
             return new StoredInsert(binding, insert, table).bind();
         }
         List<Hint> hints = insert.hints().stream()
                 .filter(hint -> !StoredInsert.keepsOnlyValues(hint))
                 .toList();
         boolean keepsValues = hints.size() < insert.hints().size();
-        if (keepsValues && (table.isSqlTable() || !(insert.source() instanceof InsertValue))) {
+        if (keepsValues
+                && (table.isSqlTable() || target.scope().view() != null || !(insert.source() instanceof InsertValue))) {
             throw BindingRefusals.invalid(
                     "the hint STORED(values) takes VALUE and a document table", insert.position());
         }
         new HintBinder(binding, scope).bind(hints);
         ReturningBinder returning = new ReturningBinder(binding, target.scope(), null);
         List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();
-        Conflict conflict = conflict();
+        Conflict conflict = keepsUnshown(conflict());
+        if (table.entity() != null && !listed().isEmpty()) {
+            new EntityAdvice(binding, table).ofInsert(attributes());
+        }
         WritePlan.Put put = new WritePlan.Put(
                 table,
                 items,
@@ -194,11 +209,53 @@ public final class InsertBinder {
         return clause instanceof Statement.DoNothing ? Conflict.IGNORE : Conflict.REPLACE;
     }
 
+    /** A row that replaces one of an entity view must not erase the attributes that the view does not show. */
+    private Conflict keepsUnshown(Conflict conflict) {
+        Entity entity = table.entity();
+        if (conflict != Conflict.REPLACE
+                || entity == null
+                || (target.scope().view() == null && (entity.rules().stamps().isEmpty() || listed().isEmpty()))) {
+            return conflict;
+        } else if (entity.rules().isClause() || binding.has(Meaning.GUARDED_ENTITIES)) {
+            return Conflict.UPDATE;
+        }
+        binding.warnings()
+                .add(Warning.beforeEdition3(
+                        "a row that replaces one of the view " + entity.rules().view()
+                                + " keeps the attributes that the view does not show; here it erases them"));
+        return conflict;
+    }
+
+    /** The columns of the table that the statement lists. */
+    private List<Identifier> listed() {
+        if (insert.source() instanceof InsertRows rows) {
+            return rows.columns();
+        }
+        return insert.source() instanceof InsertQuery query ? query.columns() : List.of();
+    }
+
+    /** The attributes that the rows have. A whole row may have any column, but it leaves those to the rules that they fill. */
+    private List<String> attributes() {
+        if (insert.source() instanceof InsertValue) {
+            return table.entity().assignable().values().stream()
+                    .filter(attribute -> !table.entity().fills(attribute))
+                    .toList();
+        }
+        return listed().stream()
+                .map(name -> scope.attribute(name, Use.ASSIGNED))
+                .toList();
+    }
+
     private ConflictUpdate conflictUpdate() {
-        Statement.DoUpdate clause =
-                ConflictTargets.action(insert.onConflict().orElseThrow()) instanceof Statement.DoUpdate update
-                        ? update
-                        : overwriting();
+        Statement.OnConflict action =
+                insert.onConflict().map(ConflictTargets::action).orElse(null);
+        Statement.DoUpdate clause = action instanceof Statement.DoUpdate update
+                ? update
+                : table.entity() == null
+                        ? overwriting()
+                        : new EntityUpsert(target, attributes(), insert.position())
+                                .clause(!(action instanceof Statement.DoOverwrite));
+        TableScope scope = target.scope();
         boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
         ConflictScope names = new ConflictScope(
                 scope,
@@ -211,6 +268,9 @@ public final class InsertBinder {
                                         .computedFirst(subquery, UnaryOperator.identity(), with)));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(clause.assignments());
+        if (assignments.isEmpty() && table.entity() != null) {
+            assignments = List.of(EntityUpsert.NO_CHANGE);
+        }
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
         return new ConflictUpdate(assignments, predicate.guard(assignments));
     }
@@ -218,8 +278,7 @@ public final class InsertBinder {
     /** Assigns each inserted column its new value. */
     private Statement.DoUpdate overwriting() {
         Position position = insert.position();
-        List<Identifier> listed =
-                insert.source() instanceof InsertRows rows ? rows.columns() : ((InsertQuery) insert.source()).columns();
+        List<Identifier> listed = listed();
         List<Identifier> columns = listed.isEmpty()
                 ? table.definition().columns().stream()
                         .map(column -> new Identifier(column.name(), true, position))
@@ -229,13 +288,7 @@ public final class InsertBinder {
                 columns.stream()
                         .filter(column -> table.isSqlTable()
                                 || !table.primaryKey().contains(scope.attribute(column, Use.ASSIGNED)))
-                        .map(column -> new Statement.SetClause(
-                                new Expression.PathExpression(column, List.of(), position),
-                                new Expression.PathExpression(
-                                        new Identifier("EXCLUDED", false, position),
-                                        List.of(new Expression.NameStep(column, Position.NONE)),
-                                        position),
-                                position))
+                        .map(column -> ConflictScope.takingInserted(column, position))
                         .toList(),
                 Optional.empty(),
                 position);
@@ -243,12 +296,22 @@ public final class InsertBinder {
 
     private List<Scalar> items() {
         if (insert.source() instanceof InsertValue value) {
-            return List.of(item(value.value()));
+            return List.of(table.entity() == null ? item(value.value()) : rowOfView(value.value()));
         }
         return rows((InsertRows) insert.source());
     }
 
     // ---- VALUE {..} ----
+
+    private Scalar rowOfView(Expression value) {
+        Entity entity = table.entity();
+        if (target.scope().view() == null) {
+            return new Scalar.Call(new RowOfView(entity.rules(), null), List.of(item(value)));
+        }
+        return new Scalar.Call(
+                new RowOfView(entity.rules(), entity.assignable()),
+                List.of(value instanceof MapLiteral ? values.bindValue(value) : item(value)));
+    }
 
     private Scalar item(Expression value) {
         if (value instanceof Expression.Parameter parameter) {
@@ -313,10 +376,14 @@ public final class InsertBinder {
                                     rules.of(name)),
                     rules.of(name));
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
+            Scalar formed =
+                    insert.source() instanceof InsertValue && values.types().of(value) == SqlType.STRING
+                            ? value
+                            : forms.of(name, value, values.types().of(value), false);
             operands.add(asShown(
                     name,
                     row.get(i),
-                    values.types().asTextOfJson(value, rules.of(name).type())));
+                    values.types().asTextOfJson(formed, rules.of(name).type())));
         }
         checkComplete(columns, position);
         return new Scalar.Call(ScalarFunctions.MAP, operands);
@@ -336,7 +403,7 @@ public final class InsertBinder {
                 binding,
                 table,
                 attribute,
-                binding.names().type(table, attribute),
+                target.scope().shownType(attribute),
                 AssignedValueBinder.origin(written, values.types().of(value)));
         if (literal != null && literal != AttributeType.S) {
             return value;

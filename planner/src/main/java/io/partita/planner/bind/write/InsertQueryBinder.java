@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,7 @@ final class InsertQueryBinder {
     }
 
     BoundStatement bind() {
+        binding.views().reads().allowFewerRows(source.query());
         BoundStatement query = new QueryBinder(binding).bind(source.query());
         if (source.query().body() instanceof Query.Select select
                 && select.value().isPresent()) {
@@ -129,7 +131,26 @@ final class InsertQueryBinder {
         }
         WritePlan.Put each = each(attributes, query.columns(), put.defaults().without(attributes));
         return new WritePlan.PutEach(
-                each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
+                each,
+                inStoredForms(source.columns().isEmpty() ? query.revealed() : query, attributes),
+                attributes,
+                namesTable());
+    }
+
+    private Plan.Reading inStoredForms(Plan.Reading query, List<String> attributes) {
+        WrittenForms forms = new WrittenForms(binding, put.table());
+        List<Scalar> outputs = IntStream.range(0, query.columns().size())
+                .mapToObj(place -> place < attributes.size()
+                        ? forms.of(
+                                attributes.get(place),
+                                new Scalar.Column(place),
+                                query.columns().get(place).type(),
+                                false)
+                        : new Scalar.Column(place))
+                .toList();
+        return outputs.stream().allMatch(Scalar.Column.class::isInstance)
+                ? query
+                : new Plan.Reading(new RowNode.Project(query.root(), outputs), query.columns());
     }
 
     private WritePlan.Put each(List<String> attributes, List<ColumnDescription> columns, RowDefaults defaults) {

@@ -11,7 +11,6 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnLabels;
 import io.partita.planner.bind.expression.ExpressionBinder;
-import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.plan.WritePlan;
@@ -44,7 +43,7 @@ public final class UpdateBinder {
     }
 
     public BoundStatement bind() {
-        BoundHints hints = new HintBinder(binding, scope).bind(update.hints());
+        BoundHints hints = target.hints(binding, update.hints());
         List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(update.clauses());
         warnOfMovedAttributes();
         WriteConditions conditions = WriteConditions.of(binding, target, names, expressions, update.where());

@@ -47,6 +47,9 @@ public final class WriteBinding {
         } else if (statement instanceof Statement.Delete delete) {
             return new DeleteBinder(binding).bind(delete, with);
         }
+        if (statement instanceof Statement.CheckView check) {
+            return new CheckViewBinder(binding, check).bind();
+        }
         return statement instanceof Statement.Merge merge ? merge(merge) : null;
     }
 

@@ -2,8 +2,10 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ExpressionBinder;
@@ -101,23 +103,25 @@ final class WriteConditions {
                 Stream.concat(plainGuard.unchanged().stream(), rechecked.stream())
                         .distinct()
                         .toList());
-        List<String> attributes = new ArrayList<>(target.readFor(Stream.concat(
+        List<String> stored = Stream.concat(
                         table.definition().key().attributes().stream().map(KeySchema.KeyAttribute::name),
                         guard.unchanged().stream())
-                .toList()));
+                .toList();
+        List<String> attributes = new ArrayList<>(stored);
         List<SelectItem> items = new ArrayList<>();
-        attributes.forEach(attribute -> items.add(scope.written()
-                .attribute(target.nameOf(attribute, scope.written().table().position()))));
+        attributes.forEach(attribute -> items.add(scope.written().attribute(target.nameOf(attribute))));
         List<Expression> subqueries = scope.subqueries();
         for (int i = 0; i < subqueries.size(); i++) {
             attributes.add(WriteScope.name(i));
             items.add(new Output(
                     subqueries.get(i), Optional.empty(), subqueries.get(i).position()));
         }
+        Relation.TableReference own = scope.written().reference();
+        Query query = scope.written().query(own, items, where);
+        binding.views().reads().expose(own, stored.stream().distinct().toList());
+        binding.views().reads().allowFewerRows(query);
         return new BoundStatement.Inserting(
-                new RelationBinder(binding)
-                        .statement(scope.written().query(items, where))
-                        .readingOnce(),
+                new RelationBinder(binding).statement(query).readingOnce(),
                 plan -> new Plan.Writing(new WritePlan.EachFound(
                         table,
                         (Plan.Reading) plan,

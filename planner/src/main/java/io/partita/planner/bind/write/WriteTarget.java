@@ -1,15 +1,18 @@
 package io.partita.planner.bind.write;
 
-import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
+import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.ViewReads;
 import io.partita.planner.bind.query.ViewQueryBinder;
+import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.bind.view.BoundView;
@@ -18,8 +21,6 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.ViewCondition;
 import io.partita.planner.model.entity.Entity;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
@@ -84,40 +85,20 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
     /** Whether an attribute is no column of an entity: its view makes it, or it belongs to another entity. */
     boolean hides(String attribute) {
         Entity entity = table.entity();
-        return entity != null
-                && (entity.makes(attribute)
-                        || (scope.view() != null
-                                && entity.labelOf(attribute, scope.view().byLabel()) == null));
+        return entity != null && (entity.makes(attribute) || !entity.shows(attribute));
     }
 
-    /** The attributes that a query of the target has to read, so that a write knows some attributes of each item. */
-    List<String> readFor(List<String> attributes) {
+    /** The name under which the query of a write reads an attribute of the table. */
+    String nameOf(String attribute) {
+        return scope.view() == null ? attribute : ViewReads.storedName(attribute);
+    }
+
+    /** The hints of a write, with the rules that its search may trust. */
+    BoundHints hints(Binding binding, List<Hint> written) {
         Entity entity = table.entity();
-        return entity == null
-                ? attributes
-                : Stream.concat(attributes.stream(), entity.inputs().stream().sorted())
-                        .filter(each -> !entity.makes(each))
-                        .distinct()
-                        .toList();
-    }
-
-    /** The name under which a query of the target reads an attribute of the table. */
-    String nameOf(String attribute, Position at) {
-        ViewOutputs view = scope.view();
-        if (view == null) {
-            return attribute;
-        }
-        int place = view.scalars().indexOf(new Scalar.Attribute(Path.of(attribute)));
-        if (table.entity() != null && Entity.isPiece(attribute)) {
-            return table.entity().labelOf(attribute, view.byLabel());
-        } else if (place < 0) {
-            throw new QueryException(
-                    QueryErrorCode.WRONG_OBJECT,
-                    "with subqueries or other tables, this write needs " + attribute
-                            + ", which the view does not show; write the table " + table.name() + " itself",
-                    at);
-        }
-        return view.columns().get(place).label();
+        return new HintBinder(binding, scope)
+                .bind(written)
+                .trusting(entity != null && entity.rules().isClause() ? entity.rules() : null);
     }
 
     /** Adds the condition of the outermost view with a check option, which includes those of the views below it. */

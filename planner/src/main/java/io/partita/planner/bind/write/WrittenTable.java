@@ -28,9 +28,16 @@ record WrittenTable(
         return new Output(new PathExpression(owner, List.of(step), position), Optional.empty(), position);
     }
 
+    TableReference reference() {
+        return new TableReference(table, Optional.empty(), alias, table.position());
+    }
+
     Query query(List<SelectItem> items, Optional<Expression> where) {
+        return query(reference(), items, where);
+    }
+
+    Query query(TableReference own, List<SelectItem> items, Optional<Expression> where) {
         Position position = table.position();
-        Relation own = new TableReference(table, Optional.empty(), alias, position);
         Relation from = others.<Relation>map(
                         tables -> new Relation.Join(Relation.JoinKind.CROSS, own, tables, Optional.empty(), position))
                 .orElse(own);

@@ -71,6 +71,13 @@ public final class PatientStore extends ReadThroughStore {
         }
     }
 
+    private <T> T read(Supplier<String> table, boolean isOfMany, Supplier<T> request) {
+        if (CallLimit.current() instanceof Execution current) {
+            current.beforeRead();
+        }
+        return patiently(table, isOfMany, request);
+    }
+
     private static boolean pause(CapacityWait wait, String table) {
         try {
             return wait.pause(table);
@@ -81,27 +88,27 @@ public final class PatientStore extends ReadThroughStore {
 
     @Override
     public GetResponse get(GetRequest request) {
-        return patiently(request::table, false, () -> super.get(request));
+        return read(request::table, false, () -> super.get(request));
     }
 
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
-        return patiently(request::table, request.keys().size() > 1, () -> super.batchGet(request));
+        return read(request::table, request.keys().size() > 1, () -> super.batchGet(request));
     }
 
     @Override
     public Page query(QueryRequest request) {
-        return patiently(request::table, request.options().startKey() != null, () -> super.query(request));
+        return read(request::table, request.options().startKey() != null, () -> super.query(request));
     }
 
     @Override
     public Page scan(ScanRequest request) {
-        return patiently(request::table, true, () -> super.scan(request));
+        return read(request::table, true, () -> super.scan(request));
     }
 
     @Override
     public List<GetResponse> transactGet(TransactGetRequest request) {
-        return patiently(() -> request.reads().get(0).table(), true, () -> super.transactGet(request));
+        return read(() -> request.reads().get(0).table(), true, () -> super.transactGet(request));
     }
 
     @Override

@@ -130,6 +130,12 @@ final class AssignedValue {
 
     private Update.Action constant(@Nullable AttributeValue value) {
         AttributeValue known = value == null ? AttributeValue.nullValue() : value;
+        if (known.type() == AttributeType.NULL
+                && set.path().isTopLevel()
+                && set.form().leavesOutNull()
+                && !column.isRequired()) {
+            return new Update.Remove(set.path());
+        }
         KeptForm form = new KeptForm(set, arguments);
         AttributeValue stored = isWhole ? form.following(known, item) : form.assumed(known, assumptions);
         return stored == null

@@ -34,6 +34,9 @@ final class HeldBackWrites {
     private static final Duration PAUSE_STEP = Duration.ofMillis(50);
     private static final int MAX_PAUSE_STEPS = 10;
 
+    /** An item of 400 KB in a transaction, with new keys in two indexes. */
+    private static final double MOST_UNITS_OF_WRITE = 2_400;
+
     private final MeteredStore store;
     private final ReadContext context;
 
@@ -49,7 +52,7 @@ final class HeldBackWrites {
     }
 
     WriteOutcome write(WriteRequest request) {
-        if (pace() != null) {
+        if (pace() != null || hasBudget()) {
             return writeEach(List.of(request)).get(0);
         }
         WriteOutcome outcome = store.write(request);
@@ -59,7 +62,11 @@ final class HeldBackWrites {
     /** @param requests to one table */
     List<WriteOutcome> writeEach(List<WriteRequest> requests) {
         WritePace pace = pace();
-        return pace == null ? send(requests) : paced(requests, pace);
+        return pace == null && !hasBudget() ? send(requests) : inSteps(requests, pace);
+    }
+
+    private boolean hasBudget() {
+        return context.execution().options().work().maxWriteUnits() > 0 && !(context.store() instanceof TrialStore);
     }
 
     private @Nullable WritePace pace() {
@@ -68,16 +75,24 @@ final class HeldBackWrites {
                 : context.execution().writePace();
     }
 
-    private List<WriteOutcome> paced(List<WriteRequest> requests, WritePace pace) {
+    private List<WriteOutcome> inSteps(List<WriteRequest> requests, @Nullable WritePace pace) {
         Execution execution = context.execution();
         List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
         try {
             while (outcomes.size() < requests.size()) {
-                context.workers().pause().inSteps(pace.debt(), execution);
-                int count = Math.min(pace.burst(), requests.size() - outcomes.size());
-                double before = execution.tally().consumed().writeUnits();
+                int count = requests.size() - outcomes.size();
+                if (pace != null) {
+                    context.workers().pause().inSteps(pace.debt(), execution);
+                    count = Math.min(pace.burst(), count);
+                }
+                if (hasBudget()) {
+                    count = execution.meter().admitWrites(count, MOST_UNITS_OF_WRITE);
+                }
+                double before = execution.meter().writeUnits();
                 outcomes.addAll(send(requests.subList(outcomes.size(), outcomes.size() + count)));
-                pace.paid(count, execution.tally().consumed().writeUnits() - before);
+                if (pace != null) {
+                    pace.paid(count, execution.meter().writeUnits() - before);
+                }
             }
         } catch (QueryException stopped) {
             outcomes.addAll(

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** The capacity of a table or global index as the options that would set it. */
-final class CapacityText {
+public final class CapacityText {
     private CapacityText() {}
 
     /** Each as {@code name = value}. An index that has nothing but the units of its table needs none. */
-    static List<String> options(TableSettings settings, String index) {
+    public static List<String> options(TableSettings settings, String index) {
         List<String> options = new ArrayList<>();
         TableSettings.Throughput units = settings.throughputOf(index);
         UnitRates implied = settings.withCapacity(CapacitySettings.NONE).warmOf(index);

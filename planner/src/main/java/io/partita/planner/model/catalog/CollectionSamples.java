@@ -5,13 +5,11 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.planner.model.session.Execution;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -66,9 +64,9 @@ final class CollectionSamples {
                 .withProjection(Projection.of(key.partitions().stream()
                         .map(attribute -> Path.of(attribute.name()))
                         .toList()));
-        Page page = store.scan(new ScanRequest(table, index, 0, 1, options));
-        Execution.addSample(page.consumed());
-        return page.items();
+        return SampleAllowance.ofThisStatement()
+                .scan(store, new ScanRequest(table, index, 0, 1, options), 1)
+                .items();
     }
 
     private static @Nullable Double average(List<Item> items, KeySchema key) {

@@ -337,7 +337,8 @@ public final class DefinitionText {
         return options.isEmpty() ? "" : " WITH (" + String.join(", ", options) + ")";
     }
 
-    private String index(IndexDefinition index) {
+    /** The clause that declares an index of a document table. */
+    public String index(IndexDefinition index) {
         List<String> columns = new ArrayList<>();
         for (KeyAttribute attribute : index.key().attributes()) {
             boolean isImplied =

@@ -121,7 +121,13 @@ public final class SqlCatalog {
                                                 List.of(),
                                                 Instant.EPOCH),
                                         (first, last) -> last)),
-                        new TemporaryNames(options.temporarySchema(), Qualifiers.NONE));
+                        new TemporaryNames(
+                                options.temporarySchema(),
+                                Qualifiers.NONE,
+                                views.stream()
+                                        .filter(TemporaryView::isOfFile)
+                                        .map(TemporaryView::name)
+                                        .collect(Collectors.toSet())));
     }
 
     /** The same catalog for a text whose names have these schemas. */
@@ -130,7 +136,10 @@ public final class SqlCatalog {
                         && temporaryNames.prefix().isEmpty()
                         && qualifiers.temporary().isEmpty()
                 ? this
-                : new SqlCatalog(this, temporary, new TemporaryNames(temporaryNames.prefix(), qualifiers));
+                : new SqlCatalog(
+                        this,
+                        temporary,
+                        new TemporaryNames(temporaryNames.prefix(), qualifiers, temporaryNames.ofFile()));
     }
 
     /** The stored name that CREATE TABLE gives a table. */
@@ -179,9 +188,11 @@ public final class SqlCatalog {
     }
 
     public Optional<View> temporaryView(Identifier name) {
-        return temporary.isEmpty() || temporaryNames.isPermanent(name)
+        return temporary.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(NameMatch.of(name, temporary.keySet()).found())
+                        .filter(found -> !temporaryNames.isPermanent(name)
+                                || temporaryNames.ofFile().contains(found))
                         .map(temporary::get);
     }
 

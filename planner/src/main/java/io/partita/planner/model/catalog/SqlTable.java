@@ -100,7 +100,9 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** The columns of its primary key that no view makes. */
     public List<String> givenKey() {
         return primaryKey().stream()
-                .filter(column -> entity() == null || !entity().makes(column))
+                .filter(column -> entity() == null
+                        || !(entity().makes(column)
+                                || entity().rules().defaults().containsKey(column)))
                 .toList();
     }
 

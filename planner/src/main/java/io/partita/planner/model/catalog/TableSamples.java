@@ -6,18 +6,21 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meter;
 import io.partita.planner.model.type.SqlType;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +52,8 @@ public final class TableSamples {
 
     /** How many items {@link #recent} may read of one table ahead of time, in each period of {@link #PARTIAL_MILLIS}. */
     private static final int EARLY_ITEMS = 5_000;
+
+    private static final int SHORT_BYTES = 256;
 
     /** The cost of a request, in items. */
     private static final int REQUEST_ITEMS = 10;
@@ -107,6 +112,14 @@ public final class TableSamples {
 
         /** The items themselves; null until a view has asked for them. */
         volatile @Nullable List<Item> items;
+
+        /** Some items of a document table, with the values that are short enough for a key. Longer ones are merely true. */
+        volatile List<Item> firstItems = List.of();
+
+        volatile SampledForms forms = SampledForms.NONE;
+
+        /** The budget under which the sample was cut short; unbounded if it was not. */
+        volatile double cutAt = Double.POSITIVE_INFINITY;
 
         /** Whether the sample was taken for the columns of a statement, and not for metadata. */
         volatile boolean isOfStatement;
@@ -201,16 +214,30 @@ public final class TableSamples {
         return slot.shapes.getOrDefault(attribute, ValueShape.UNSEEN);
     }
 
-    /** The items of a sample as large as that of {@link #describe}; none if the user may not scan. */
-    public List<Item> itemsOf(SqlTable table) {
+    /**
+     * The sampled items; none if the user may not scan.
+     *
+     * @param isWide whether the sample must be as large as that of {@link #describe}
+     */
+    public List<Item> itemsOf(SqlTable table, boolean isWide) {
         Slot slot = slot(table);
-        if (slot.items == null) {
+        if (isWide && slot.items == null) {
             slot.items = List.of();
             read(table, slot, LISTING_ITEMS);
-        } else {
+        } else if (isWide) {
             recentTypes(table, false);
+        } else {
+            types(table, slot, false);
         }
-        return slot.items;
+        List<Item> wide = slot.items;
+        return wide == null ? slot.firstItems : wide;
+    }
+
+    /** The forms of times and JSON in the sample of a statement. */
+    public SampledForms forms(SqlTable table) {
+        Slot slot = slot(table);
+        recentTypes(table, false);
+        return slot.forms;
     }
 
     /** Whether a sample as new as that of {@link #recent} has a value at a path that is neither text nor NULL. */
@@ -377,9 +404,10 @@ public final class TableSamples {
 
     private void refreshIfOld(SqlTable table, Slot slot, Sample known) {
         if (clock.millis() - known.takenAt() >= PARTIAL_MILLIS && slot.isRefreshing.compareAndSet(false, true)) {
+            CallLimit cause = Meter.current().inBackground();
             background.execute(() -> {
                 try {
-                    take(table, slot, known.limit());
+                    Sample unused = cause.apply(() -> take(table, slot, known.limit()));
                 } catch (StoreException unreadable) {
                     // Waits another period, so that a throttled table is not scanned for every statement.
                     keep(slot, new Sample(known.seen(), known.extent(), known.limit(), clock.millis()));
@@ -418,12 +446,13 @@ public final class TableSamples {
                 .withConsistent(table.description().size().items() <= STATEMENT_ITEMS);
         List<Item> items = new ArrayList<>();
         Extent extent = Extent.WHOLE;
+        SampleAllowance allowance = SampleAllowance.ofThisStatement();
         try {
             for (int segment = 0; segment < segments; segment++) {
-                Page page = store.scan(new ScanRequest(table.name(), null, segment, segments, options));
-                Execution.addSample(page.consumed());
+                Page page = allowance.scan(
+                        store, new ScanRequest(table.name(), null, segment, segments, options), segments - segment);
                 items.addAll(page.items());
-                extent = page.lastKey() == null ? extent : Extent.PARTIAL;
+                extent = page.lastKey() == null && !allowance.hasCut() ? extent : Extent.PARTIAL;
             }
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
@@ -432,6 +461,7 @@ public final class TableSamples {
                 throw failure;
             }
         }
+        slot.cutAt = allowance.hasCut() ? Meter.current().readBudget() : Double.POSITIVE_INFINITY;
         // The small sample of a statement would lose the paths that a larger one has shown.
         if (slot.wantsShapes && (extent == Extent.WHOLE || limit == LISTING_ITEMS || slot.shapes.isEmpty())) {
             slot.shapes = ValueShape.byAttribute(items);
@@ -439,6 +469,13 @@ public final class TableSamples {
         if (slot.items != null
                 && (extent == Extent.WHOLE || items.size() >= slot.items.size() || limit == LISTING_ITEMS)) {
             slot.items = items;
+        }
+        if (!table.isSqlTable() && (!items.isEmpty() || extent == Extent.WHOLE)) {
+            slot.forms = new SampledForms(items);
+            slot.firstItems = items.stream()
+                    .limit(STATEMENT_ITEMS)
+                    .map(TableSamples::shortened)
+                    .toList();
         }
         MemberNames former = slot.members;
         slot.members = MemberNames.of(items);
@@ -453,8 +490,21 @@ public final class TableSamples {
         return new Sample(SeenTypes.of(items, table, now), extent, limit, now);
     }
 
+    private static Item shortened(Item item) {
+        Map<String, AttributeValue> attributes = new HashMap<>(item.attributes());
+        attributes.replaceAll((name, value) -> ItemSize.of(value) > SHORT_BYTES ? AttributeValue.of(true) : value);
+        return Item.of(attributes);
+    }
+
+    /** A sample that the budget of one session has cut short does not serve a session with a larger one. */
     private Slot slot(SqlTable table) {
-        return slots.computeIfAbsent(table.name(), name -> new Slot());
+        Slot slot = slots.computeIfAbsent(table.name(), name -> new Slot());
+        if (slot.cutAt < Double.POSITIVE_INFINITY
+                && slot.cutAt < Meter.current().readBudget()) {
+            slots.remove(table.name(), slot);
+            return slot(table);
+        }
+        return slot;
     }
 
     void wrote(String table) {

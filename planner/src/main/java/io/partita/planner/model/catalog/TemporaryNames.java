@@ -6,6 +6,7 @@ import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Decides which names of a statement mean temporary tables.
  *
  * @param prefix that of the connection's {@link TemporarySchema}; empty if it has none
+ * @param ofFile the views of the property viewsFile, which the catalog lists in the schema public
  */
-record TemporaryNames(String prefix, Qualifiers qualifiers) {
-    static final TemporaryNames NONE = new TemporaryNames("", Qualifiers.NONE);
+record TemporaryNames(String prefix, Qualifiers qualifiers, Set<String> ofFile) {
+    static final TemporaryNames NONE = new TemporaryNames("", Qualifiers.NONE, Set.of());
 
     /** The schema of a connection without temporary tables. */
     private static final TemporarySchema EMPTY = TemporarySchema.of("", 0);

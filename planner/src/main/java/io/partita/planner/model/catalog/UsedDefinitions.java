@@ -30,6 +30,7 @@ public final class UsedDefinitions {
 
     private final Set<String> keys = new TreeSet<>();
     private boolean hasDocumentTable;
+    private boolean hasStoredView;
 
     public UsedDefinitions(SqlCatalog catalog) {
         this.catalog = catalog;
@@ -68,6 +69,7 @@ public final class UsedDefinitions {
     }
 
     public void add(View view) {
+        hasStoredView |= !RelationLookup.isTemporary(view, catalog);
         views.put(view.name(), view);
     }
 
@@ -85,7 +87,7 @@ public final class UsedDefinitions {
 
     /** Asks an endpoint for the views and types, whose versions no write carries. */
     public void refreshViewsAndTypes() {
-        if (!views.isEmpty() && !catalog.cache().watch().isInProcess()) {
+        if (hasStoredView && !catalog.cache().watch().isInProcess()) {
             catalog.views();
         }
         if (!types.isEmpty() && !catalog.cache().watch().isInProcess()) {

@@ -16,6 +16,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.form.TimeForm;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -34,8 +35,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of the attribute or path, for messages
  * @param shown the declared or sampled type of the column
+ * @param leavesOutNull whether assigning NULL removes the attribute
  */
-public record StoredForm(String name, SqlType shown, Origin origin) implements ScalarFunction {
+public record StoredForm(String name, SqlType shown, Origin origin, boolean leavesOutNull) implements ScalarFunction {
+    public StoredForm(String name, SqlType shown, Origin origin) {
+        this(name, shown, origin, false);
+    }
+
     /** Text with a leading zero or a plus is a code or a phone number. */
     private static final Pattern CODE = Pattern.compile("\\+|0\\d");
 

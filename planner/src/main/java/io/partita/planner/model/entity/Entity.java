@@ -4,22 +4,23 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.HiddenMembers;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,9 +37,18 @@ import org.jspecify.annotations.Nullable;
 public final class Entity {
     private static final String OF_PIECE = " (within a key)";
 
-    private final String view;
+    private static final Object LPAD = FunctionLibrary.get("LPAD").operator();
+
+    private final EntityRules rules;
     private final KeySchema key;
+
+    /** The conditions that the rows of the view meet. */
     private final List<Scalar> conjuncts;
+
+    private final Map<String, Scalar> columns;
+
+    /** Whether an update makes all attributes again that are outside the primary key. */
+    private final boolean repairs;
 
     /** Each reads pieces as attributes, and comes after the equations of the keys that it reads. */
     private final List<KeyEquation> equations = new ArrayList<>();
@@ -48,50 +58,50 @@ public final class Entity {
     /** The attributes that the view fixes, such as the name of the entity. */
     private final Map<String, Scalar> constants = new LinkedHashMap<>();
 
-    private Entity(String view, KeySchema key, List<Scalar> conjuncts) {
-        this.conjuncts = conjuncts;
-        this.view = view;
-        this.key = key;
+    /** @param columns what the view shows, by name; empty if it shows all attributes */
+    public Entity(EntityRules rules, KeySchema key, List<Scalar> conjuncts, Map<String, Scalar> columns) {
+        this(rules, key, HiddenMembers.written(conjuncts), columns, false);
     }
 
-    /**
-     * Returns null unless a view of a document table makes a key of other values.
-     *
-     * @param columns what the view shows, by name; empty if it shows all attributes
-     */
-    public static @Nullable Entity of(
-            String view, TableDefinition table, List<Scalar> conjuncts, Map<String, Scalar> columns) {
-        Entity entity = new Entity(view, table.key(), conjuncts);
-        List<KeyEquation> all = KeyEquation.among(conjuncts, table);
+    private Entity(
+            EntityRules rules, KeySchema key, List<Scalar> conjuncts, Map<String, Scalar> columns, boolean repairs) {
+        this.rules = rules;
+        this.key = key;
+        this.conjuncts = conjuncts;
+        this.columns = columns;
+        this.repairs = repairs;
         columns.forEach((label, column) -> {
             if (KeyEquation.isPiece(column)
-                    && all.stream()
+                    && rules.equations().stream()
                             .anyMatch(each -> KeyEquation.attributes(column).contains(each.name())
                                     && each.value().has(column::equals))) {
-                entity.pieces.put(label + OF_PIECE, column);
+                pieces.put(label + OF_PIECE, column);
             }
         });
         for (Scalar conjunct : conjuncts) {
             if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality fixed
                     && fixed.values().size() == 1
                     && KeyTerm.time(conjunct) == null) {
-                entity.constants.put(fixed.attribute(), fixed.values().get(0));
+                constants.put(fixed.attribute(), fixed.values().get(0));
             }
         }
-        entity.addInOrder(all.stream()
-                .filter(each -> each.unless() == null
-                        ? !each.value().isConstant()
-                        : all.stream()
-                                .anyMatch(other -> each.unless().equals(other.unless()) && isDerived(other, columns)))
-                .map(each -> new KeyEquation(each.key(), entity.withPieces(each.value()), each.unless()))
+        addInOrder(rules.equations().stream()
+                .map(each -> new KeyEquation(each.key(), withPieces(each.value()), each.unless()))
                 .toList());
-        return entity.equations.isEmpty() || all.stream().noneMatch(each -> isDerived(each, columns)) ? null : entity;
     }
 
-    /** Tells the design of a key from a mere filter, such as {@code owner = creator} in a view that shows both. */
-    private static boolean isDerived(KeyEquation equation, Map<String, Scalar> columns) {
-        boolean isShown = columns.isEmpty() || columns.containsValue(equation.attribute());
-        return !equation.value().isConstant() && !(isShown && KeyEquation.nameOf(equation.value()) != null);
+    /** The same for REPAIR VIEW. */
+    public Entity repairing() {
+        return new Entity(rules, key, rules.members(), columns, true);
+    }
+
+    public EntityRules rules() {
+        return rules;
+    }
+
+    /** Whether a write can follow an equation. It cannot if the equation depends on itself. */
+    public boolean follows(KeyEquation equation) {
+        return keys().contains(equation.name());
     }
 
     private Scalar withPieces(Scalar value) {
@@ -105,18 +115,11 @@ public final class Entity {
         for (int round = 0; round < all.size(); round++) {
             List<String> unmade = waiting.stream().map(KeyEquation::name).toList();
             List<KeyEquation> ready = waiting.stream()
-                    .filter(each -> Collections.disjoint(inputs(each), unmade))
+                    .filter(each -> Collections.disjoint(each.inputs(), unmade))
                     .toList();
             equations.addAll(ready);
             waiting.removeAll(ready);
         }
-    }
-
-    private static Set<String> inputs(KeyEquation equation) {
-        Set<String> inputs = new LinkedHashSet<>();
-        Stream.concat(equation.parts().stream(), Stream.ofNullable(equation.unless()))
-                .forEach(part -> inputs.addAll(KeyEquation.attributes(part)));
-        return inputs;
     }
 
     public static boolean isPiece(String attribute) {
@@ -132,11 +135,30 @@ public final class Entity {
     }
 
     /** The reverse of {@link #attributeOf}. */
-    public @Nullable String labelOf(String attribute, Map<String, Scalar> columns) {
+    public @Nullable String labelOf(String attribute) {
         return columns.keySet().stream()
                 .filter(label -> attribute.equals(attributeOf(columns.get(label))))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The attribute or piece of each column that takes a value. */
+    public Map<String, String> assignable() {
+        Map<String, String> attributes = new LinkedHashMap<>();
+        columns.forEach((label, column) -> attributes.compute(label, (same, none) -> attributeOf(column)));
+        return attributes;
+    }
+
+    /** Whether an attribute is the matter of a rule, so that a row which leaves it out does not remove it. */
+    public boolean fills(String attribute) {
+        return makes(attribute)
+                || rules.defaults().containsKey(attribute)
+                || rules.stamps().containsKey(attribute)
+                || rules.unexplained().contains(attribute);
+    }
+
+    public boolean shows(String attribute) {
+        return columns.isEmpty() || labelOf(attribute) != null;
     }
 
     /** Whether a new row gets a value for an attribute that it leaves out. */
@@ -146,21 +168,29 @@ public final class Entity {
 
     /** The key attributes that it computes. */
     public List<String> keys() {
-        return equations.stream().map(KeyEquation::name).toList();
+        return equations.stream().map(KeyEquation::name).distinct().toList();
     }
 
-    /** The attributes and pieces of which any key is made. */
+    /** The attributes and pieces that its equations and checks read. */
     public Set<String> inputs() {
-        return equations.stream().flatMap(each -> inputs(each).stream()).collect(Collectors.toSet());
+        return Stream.concat(
+                        equations.stream().map(KeyEquation::inputs),
+                        rules.checks().stream().map(KeyEquation::attributes))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
     }
 
     /** The attributes and pieces that a row has to give for an attribute. */
     public Stream<String> sourcesOf(String attribute) {
-        return equations.stream()
-                .filter(each -> each.name().equals(attribute))
-                .findFirst()
-                .map(each -> inputs(each).stream().flatMap(this::sourcesOf))
-                .orElseGet(() -> Stream.of(attribute));
+        return keys().contains(attribute) ? inputsOf(attribute).flatMap(this::sourcesOf) : Stream.of(attribute);
+    }
+
+    private Stream<String> inputsOf(String attribute) {
+        return equationsOf(attribute).flatMap(each -> each.inputs().stream());
+    }
+
+    private Stream<KeyEquation> equationsOf(String attribute) {
+        return equations.stream().filter(each -> each.name().equals(attribute));
     }
 
     /** Those of the primary key, in its order. */
@@ -172,10 +202,10 @@ public final class Entity {
     }
 
     /** The columns that tell its rows apart; none unless the view shows them all. */
-    public List<String> primaryKey(Map<String, Scalar> columns) {
+    public List<String> primaryKey() {
         List<@Nullable String> labels = identity().stream()
                 .filter(each -> !constants.containsKey(each))
-                .map(each -> labelOf(each, columns))
+                .map(this::labelOf)
                 .toList();
         return labels.stream().allMatch(Objects::nonNull) ? labels : List.of();
     }
@@ -191,42 +221,102 @@ public final class Entity {
     /** The item of a new row. A key that the row gives itself stays. */
     public Item insert(Item row, Arguments arguments) {
         Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
-        constants.forEach(
-                (name, value) -> attributes.computeIfAbsent(name, absent -> value.evaluate(Row.EMPTY, arguments)));
-        return withKeys(attributes, each -> !Truth.isKnown(row.get(each.name())), arguments);
+        attributes.values().removeIf(value -> rules.isClause() && !Truth.isKnown(value));
+        Stream.of(constants, rules.defaults())
+                .forEach(values -> values.forEach((name, value) ->
+                        attributes.computeIfAbsent(name, absent -> value.evaluate(Row.EMPTY, arguments))));
+        requireChecks(Item.of(Map.copyOf(attributes)), name -> true, arguments);
+        return withKeys(attributes, name -> !Truth.isKnown(row.get(name)), arguments);
     }
 
     /** An item after an update, with the keys that follow from the assigned attributes. */
     public Item update(Item changed, Set<String> assigned, Arguments arguments) {
-        Map<String, AttributeValue> attributes = new HashMap<>(changed.attributes());
-        pieces.forEach((name, piece) -> {
-            if (!assigned.contains(name)) {
-                attributes.compute(name, (same, none) -> piece.evaluate(changed, arguments));
-            }
-        });
+        requireChecks(changed, assigned::contains, arguments);
         return withKeys(
-                attributes,
-                each -> !assigned.contains(each.name())
-                        && Stream.concat(inputs(each).stream(), sourcesOf(each.name()))
-                                .anyMatch(assigned::contains),
+                withPieces(changed, assigned, arguments),
+                name -> repairs
+                        ? repaired().contains(name)
+                        : !assigned.contains(name)
+                                && Stream.concat(inputsOf(name), sourcesOf(name))
+                                        .anyMatch(assigned::contains),
                 arguments);
     }
 
-    private Item withKeys(Map<String, AttributeValue> attributes, Predicate<KeyEquation> isDue, Arguments arguments) {
-        for (KeyEquation equation : equations) {
-            if (isDue.test(equation)) {
-                AttributeValue value = valueOf(equation, Item.of(Map.copyOf(attributes)), arguments);
-                attributes.compute(equation.name(), (name, old) -> value);
+    private Map<String, AttributeValue> withPieces(Item item, Set<String> assigned, Arguments arguments) {
+        Map<String, AttributeValue> attributes = new HashMap<>(item.attributes());
+        pieces.forEach((name, piece) -> {
+            if (!assigned.contains(name)) {
+                attributes.compute(name, (same, none) -> piece.evaluate(item, arguments));
             }
+        });
+        return attributes;
+    }
+
+    /** The attributes that a repair makes again. It leaves out those of which the item has no other copy. */
+    public List<String> repaired() {
+        return keys().stream()
+                .filter(name -> !key.contains(name)
+                        && pieces.values().stream()
+                                .noneMatch(
+                                        piece -> KeyEquation.attributes(piece).contains(name)))
+                .toList();
+    }
+
+    /** For each attribute in which an item breaks an equation, the value that it should have; NULL if it should have none. */
+    public Map<String, AttributeValue> expected(Item item, Arguments arguments) {
+        Map<String, AttributeValue> attributes = withPieces(item, Set.of(), arguments);
+        Map<String, AttributeValue> expected = new LinkedHashMap<>();
+        for (String name : keys()) {
+            AttributeValue value = valueOf(name, Item.of(Map.copyOf(attributes)), arguments);
+            if (!Objects.equals(value, item.get(name))) {
+                expected.put(name, Objects.requireNonNullElse(value, AttributeValue.nullValue()));
+                attributes.compute(name, (same, old) -> key.contains(name) ? old : value);
+            }
+        }
+        return expected;
+    }
+
+    /** The checks that an item breaks. One that reads an attribute without a value holds. */
+    public Stream<Scalar> brokenChecks(Item item, Arguments arguments) {
+        return rules.checks().stream()
+                .filter(check ->
+                        KeyEquation.attributes(check).stream().map(item::get).allMatch(Truth::isKnown)
+                                && !check.isTrue(item, arguments.unnoticed()));
+    }
+
+    private void requireChecks(Item item, Predicate<String> isWritten, Arguments arguments) {
+        if (!rules.isClause()) {
+            return;
+        }
+        for (Scalar check : brokenChecks(item, arguments).toList()) {
+            if (KeyEquation.attributes(check).stream().anyMatch(isWritten)) {
+                throw new QueryException(
+                        QueryErrorCode.CHECK_VIOLATION,
+                        "the view " + rules.view() + " has the rule CHECK (" + ScalarText.of(check, arguments)
+                                + "), and the row has " + values(KeyEquation.attributes(check).stream(), item)
+                                + "; correct the value or the rule");
+            }
+        }
+    }
+
+    private Item withKeys(Map<String, AttributeValue> attributes, Predicate<String> isDue, Arguments arguments) {
+        for (String name : keys().stream().filter(isDue).toList()) {
+            Item row = Item.of(Map.copyOf(attributes));
+            AttributeValue value = valueOf(name, row, arguments);
+            if (value == null && key.contains(name)) {
+                throw new QueryException(QueryErrorCode.NULL_KEY, making(name, row) + "; give each of them a value");
+            } else if (value != null && equationsOf(name).anyMatch(each -> cuts(each, row, arguments))) {
+                refuseCut(making(name, row), arguments);
+            }
+            attributes.compute(name, (same, old) -> value);
         }
         Item carrying = Item.of(Map.copyOf(attributes));
         pieces.forEach((name, piece) -> {
-            Scalar given = ScalarFunctions.CONCATENATE.of(
-                    new Scalar.Constant(AttributeValue.of("")), new Scalar.Attribute(Path.of(name)));
+            Scalar given = text(new Scalar.Attribute(Path.of(name)));
             if (ScalarFunctions.NOT_EQUAL.of(piece, given).isTrue(carrying, arguments)) {
                 throw new QueryException(
                         QueryErrorCode.INVALID_VALUE,
-                        "the view " + view + " keeps " + shown(name) + " only within a key, where "
+                        "the view " + rules.view() + " keeps " + shown(name) + " only within a key, where "
                                 + ScalarText.of(carrying.get(name)) + " would read as "
                                 + ScalarText.of(piece.evaluate(carrying, arguments))
                                 + "; leave the separator out of the value");
@@ -236,21 +326,49 @@ public final class Entity {
         return Item.of(attributes);
     }
 
-    private @Nullable AttributeValue valueOf(KeyEquation equation, Item row, Arguments arguments) {
-        if (equation.unless() != null && equation.unless().isTrue(row, arguments)) {
-            return null;
+    private static Scalar text(Scalar value) {
+        return ScalarFunctions.CONCATENATE.of(new Scalar.Constant(AttributeValue.of("")), value);
+    }
+
+    /** Returns null if the item has no such attribute. */
+    private @Nullable AttributeValue valueOf(String attribute, Item row, Arguments arguments) {
+        return equationsOf(attribute)
+                .filter(each -> each.unless() == null || !each.unless().isTrue(row, arguments))
+                .map(each -> each.value().evaluate(row, arguments))
+                .filter(Truth::isKnown)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether LPAD shortens an input, so that two values would get one key. */
+    private static boolean cuts(KeyEquation equation, Item row, Arguments arguments) {
+        return equation.value()
+                .has(part -> part instanceof Scalar.Call call
+                        && call.function() == LPAD
+                        && text(call.operands().get(0)).evaluate(row, arguments)
+                                instanceof AttributeValue.StringValue whole
+                        && call.evaluate(row, arguments) instanceof AttributeValue.StringValue padded
+                        && padded.value().length() < whole.value().length());
+    }
+
+    private void refuseCut(String making, Arguments arguments) {
+        String message = making + ", which LPAD cuts; write LPAD(x, GREATEST(n, LENGTH(x)), '0') in the view";
+        if (rules.isClause() || arguments.has(Meaning.GUARDED_ENTITIES)) {
+            throw new QueryException(QueryErrorCode.INVALID_VALUE, message);
+        } else if (arguments.execution() != null) {
+            arguments.execution().warn(new Execution.Warning(Execution.Warning.VIEW_AFFECTED, message));
         }
-        AttributeValue value = equation.value().evaluate(row, arguments);
-        if (Truth.isKnown(value)) {
-            return value;
-        } else if (!key.contains(equation.name())) {
-            return null;
-        }
-        String cause = "the view " + view + " makes the key " + equation.name() + " of "
-                + inputs(equation).stream()
-                        .map(name -> shown(name) + " = " + ScalarText.of(row.get(name)))
-                        .collect(Collectors.joining(", "));
-        throw new QueryException(QueryErrorCode.NULL_KEY, cause + "; give each of them a value");
+    }
+
+    private String making(String attribute, Item row) {
+        return "the view " + rules.view() + " makes the key " + attribute + " of " + values(inputsOf(attribute), row);
+    }
+
+    private static String values(Stream<String> attributes, Item row) {
+        return attributes
+                .distinct()
+                .map(name -> shown(name) + " = " + ScalarText.of(row.get(name)))
+                .collect(Collectors.joining(", "));
     }
 
     /** Warns if the view does not show an item that is written through it. */
@@ -260,7 +378,7 @@ public final class Entity {
             if (execution != null && !conjunct.isTrue(item, arguments.unnoticed())) {
                 execution.warn(new Execution.Warning(
                         Execution.Warning.VIEW_AFFECTED,
-                        "the view " + view + " does not show a written row, because of its condition on "
+                        "the view " + rules.view() + " does not show a written row, because of its condition on "
                                 + String.join(", ", KeyEquation.attributes(conjunct))));
                 return;
             }

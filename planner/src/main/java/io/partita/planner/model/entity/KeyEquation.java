@@ -1,10 +1,13 @@
 package io.partita.planner.model.entity;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -12,8 +15,11 @@ import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.PredicateSimplifier;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,8 +84,58 @@ public record KeyEquation(
         return Optional.empty();
     }
 
+    /** A sort key with a known beginning goes on with the part that SPLIT_PART finds after it, and then with anything. */
+    static Stream<KeyEquation> ofSplitKeys(List<Scalar> conjuncts, TableDefinition table) {
+        return conjuncts.stream()
+                .flatMap(conjunct -> conjunct instanceof Scalar.Call test
+                                && !test.operands().isEmpty()
+                                && SourceName.strip(test.operands().get(0)) instanceof Scalar.Call piece
+                                && piece.function() == SPLIT_PART
+                                && isPiece(piece)
+                        ? Stream.of(piece)
+                        : Stream.empty())
+                .distinct()
+                .flatMap(piece -> keys(table)
+                        .flatMap(key -> key.sorts().stream())
+                        .filter(key -> key.type() == AttributeType.S
+                                && key.name().equals(nameOf(piece.operands().get(0))))
+                        .limit(1)
+                        .flatMap(key -> beginningBefore(piece, key, conjuncts).stream()
+                                .map(beginning -> new KeyEquation(
+                                        key,
+                                        ScalarFunctions.CONCATENATE.of(
+                                                ScalarFunctions.CONCATENATE.of(
+                                                        new Scalar.Constant(AttributeValue.of(beginning)), piece),
+                                                new Scalar.Attribute(Path.of(Hidden.PREFIX + "rest"))),
+                                        null))));
+    }
+
+    private static Optional<String> beginningBefore(Scalar.Call piece, KeyAttribute key, List<Scalar> conjuncts) {
+        String separator = InputTerms.literal(piece.operands().get(1));
+        if (separator == null
+                || separator.length() != 1
+                || !(piece.operands().get(2) instanceof Scalar.Constant constant)
+                || !(constant.value() instanceof AttributeValue.NumberValue place)) {
+            return Optional.empty();
+        }
+        Stream<String> known = conjuncts.stream()
+                .map(KeyTerm::of)
+                .filter(term ->
+                        term instanceof KeyTerm.Prefix && term.attribute().equals(key.name()))
+                .map(term -> InputTerms.literal(((KeyTerm.Prefix) term).prefix()))
+                .filter(text -> text != null && text.endsWith(separator));
+        return Stream.concat(known, Stream.of(""))
+                .filter(text -> place.value()
+                                .compareTo(BigDecimal.valueOf(1
+                                        + text.chars()
+                                                .filter(each -> each == separator.charAt(0))
+                                                .count()))
+                        == 0)
+                .findFirst();
+    }
+
     /** Whether a scalar depends on more than some attributes of the item. */
-    private static boolean varies(Scalar scalar) {
+    public static boolean varies(Scalar scalar) {
         return scalar instanceof Scalar.Call call
                 ? !call.function().isDeterministic()
                         || call.function() instanceof SubqueryFunction
@@ -93,14 +149,14 @@ public record KeyEquation(
     }
 
     /** The name of the attribute that a scalar is, or null. */
-    static @Nullable String nameOf(Scalar scalar) {
+    public static @Nullable String nameOf(Scalar scalar) {
         return SourceName.strip(scalar) instanceof Scalar.Attribute attribute
                         && attribute.path().isTopLevel()
                 ? attribute.path().attribute()
                 : null;
     }
 
-    static Set<String> attributes(Scalar scalar) {
+    public static Set<String> attributes(Scalar scalar) {
         return AttributePaths.of(List.of(scalar)).attributes();
     }
 
@@ -113,7 +169,7 @@ public record KeyEquation(
     }
 
     /** Replaces the outermost scalars for which a function has a replacement. */
-    static Scalar replace(Scalar scalar, Function<Scalar, @Nullable Scalar> replacements) {
+    public static Scalar replace(Scalar scalar, Function<Scalar, @Nullable Scalar> replacements) {
         Scalar replaced = replacements.apply(scalar);
         if (replaced != null) {
             return replaced;
@@ -125,6 +181,25 @@ public record KeyEquation(
                                 .map(each -> replace(each, replacements))
                                 .toList())
                 : scalar;
+    }
+
+    /** The rule {@code key = value WHEN condition}. */
+    public static KeyEquation when(KeyAttribute key, Scalar value, Scalar condition) {
+        return new KeyEquation(key, value, ScalarFunctions.NOT.of(ScalarFunctions.IS_TRUE.of(condition)));
+    }
+
+    /** The conjuncts of the WHEN of a rule. */
+    List<Scalar> conditions() {
+        return unless instanceof Scalar.Call not && not.operands().get(0) instanceof Scalar.Call isTrue
+                ? PredicateSimplifier.conjunctsOf(isTrue.operands().get(0))
+                : List.of();
+    }
+
+    /** The attributes that decide on its value. */
+    Set<String> inputs() {
+        Set<String> inputs = new LinkedHashSet<>();
+        Stream.concat(parts().stream(), Stream.ofNullable(unless)).forEach(part -> inputs.addAll(attributes(part)));
+        return inputs;
     }
 
     public String name() {

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.KeyValidation;
+import io.partita.planner.model.expression.HiddenMembers;
 import io.partita.planner.model.expression.MadeBound;
 import io.partita.planner.model.expression.MadeKey;
 import io.partita.planner.model.expression.Scalar;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An equation with the values that a read gives to its inputs. The conditions that follow for the key only narrow the read: the
@@ -58,15 +60,21 @@ public final class SolvedKey {
     /** The equations among the conjuncts of a read of a document table. */
     public static List<SolvedKey> among(List<Scalar> conjuncts, TableDefinition table, KnownValues known) {
         InputTerms terms = new InputTerms(conjuncts, table, known);
-        return KeyEquation.among(conjuncts, table).stream()
+        List<KeyEquation> stated = KeyEquation.among(conjuncts, table).stream()
                 .filter(each -> each.unless() == null && !each.value().isConstant())
+                .toList();
+        return Stream.concat(
+                        stated.stream(),
+                        KeyEquation.ofSplitKeys(conjuncts, table)
+                                .filter(each -> stated.stream()
+                                        .noneMatch(other -> other.key().equals(each.key()))))
                 .map(each -> new SolvedKey(each, terms))
                 .toList();
     }
 
     /** The equations of sparse keys whose alternative the conjuncts exclude, as further conjuncts. */
     public static List<Scalar> implied(List<Scalar> conjuncts, TableDefinition table) {
-        return KeyEquation.among(conjuncts, table).stream()
+        return KeyEquation.among(HiddenMembers.opened(conjuncts), table).stream()
                 .filter(each -> each.unless() != null
                         && KeyEquation.attributes(each.unless()).stream()
                                 .anyMatch(input ->
@@ -76,7 +84,7 @@ public final class SolvedKey {
     }
 
     /** An attribute that is merely present may be NULL. */
-    private static boolean hasValue(List<Scalar> conjuncts, String input) {
+    static boolean hasValue(List<Scalar> conjuncts, String input) {
         Scalar notNull = ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(new Scalar.Attribute(Path.of(input))));
         return conjuncts.contains(notNull)
                 || conjuncts.stream()

@@ -6,12 +6,14 @@ import io.partita.planner.model.type.SqlType;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ public enum TimeKeys implements ScalarFunction {
     /** Behind every text that a time begins with, and every digit. */
     private static final String END = "~";
 
+    private static final DateTimeFormatter OF_PYNAMODB =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSxx", Locale.ROOT);
+
     private static final int DATE = 10;
     public static final int SECOND = 19;
     private static final int MICROSECOND = 26;
@@ -49,7 +54,7 @@ public enum TimeKeys implements ScalarFunction {
         INSTANT;
 
         public static Kind of(String text) {
-            return text.endsWith("Z") || text.endsWith("+00:00") ? INSTANT : LOCAL_TIME;
+            return text.endsWith("Z") || text.endsWith("+00:00") || text.endsWith("+0000") ? INSTANT : LOCAL_TIME;
         }
     }
 
@@ -147,6 +152,7 @@ public enum TimeKeys implements ScalarFunction {
             }
             if (isWritable(moment)) {
                 addForeign(moment.toLocalDateTime(), "Z", "+00:00", keys);
+                keys.add(AttributeValue.of(OF_PYNAMODB.format(moment)));
             }
         }
         return keys;

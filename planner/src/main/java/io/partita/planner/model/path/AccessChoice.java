@@ -34,9 +34,10 @@ public record AccessChoice(
      *
      * @param replacesKeys whether the plain path reads by keys, so that the scan policy does not apply
      * @param order the sort key in whose order the plain path returns the items of a document table, unless this one does too
+     * @param trusted the rules of a view on which the path relies
      */
-    public record Departure(boolean replacesKeys, List<Scalar> order) {
-        public static final Departure NONE = new Departure(false, List.of());
+    public record Departure(boolean replacesKeys, List<Scalar> order, List<Scalar> trusted) {
+        public static final Departure NONE = new Departure(false, List.of(), List.of());
     }
 
     public AccessChoice {
@@ -63,6 +64,6 @@ public record AccessChoice(
                 estimate,
                 considered,
                 advice,
-                new Departure(departure.replacesKeys(), ordered ? List.of() : sortKey));
+                new Departure(departure.replacesKeys(), ordered ? List.of() : sortKey, departure.trusted()));
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.path;
 
+import io.partita.planner.model.entity.EntityRules;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isInUtc whether the session computes times as the expressions of indexes do
  * @param withoutRanges the table and the indexes whose first column serves no range
  * @param distrustsTimes whether the text of a timestamp in a key may neither bound nor order a read
+ * @param trusted the rules of the view through which the table is read, or null
  */
 public record PathRules(
         boolean namedOnly,
@@ -27,13 +29,29 @@ public record PathRules(
         boolean wantsSegments,
         boolean isInUtc,
         Set<String> withoutRanges,
-        boolean distrustsTimes) {
+        boolean distrustsTimes,
+        @Nullable EntityRules trusted) {
 
     /** No limits. */
     public static final PathRules NONE =
-            new PathRules(false, null, Set.of(), false, false, 0, false, false, Set.of(), false);
+            new PathRules(false, null, Set.of(), false, false, 0, false, false, Set.of(), false, null);
 
     public PathRules {
         withoutIndexes = Set.copyOf(withoutIndexes);
+    }
+
+    public PathRules trusting(@Nullable EntityRules rules) {
+        return new PathRules(
+                namedOnly,
+                onlyIndex,
+                withoutIndexes,
+                mustBeConsistent,
+                consistentUnits,
+                segments,
+                wantsSegments,
+                isInUtc,
+                withoutRanges,
+                distrustsTimes,
+                rules);
     }
 }

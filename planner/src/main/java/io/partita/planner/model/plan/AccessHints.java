@@ -1,6 +1,8 @@
 package io.partita.planner.model.plan;
 
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param only the one segment that is read, or null for all items
  * @param pinsPath whether the statement restricts the choice of its path, so that a new index would not serve it
  * @param alias what the statement calls the table, for EXPLAIN; or null
+ * @param trusted the rules of a view on which the path relies, for EXPLAIN
  */
 public record AccessHints(
         @Nullable ScanPolicy scanPolicy,
@@ -19,22 +22,29 @@ public record AccessHints(
         double maxReadUnits,
         @Nullable Segment only,
         boolean pinsPath,
-        @Nullable String alias) {
+        @Nullable String alias,
+        List<Scalar> trusted) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */
     public AccessHints(@Nullable ScanPolicy scanPolicy, int segments, double maxReadUnits) {
-        this(scanPolicy, segments, maxReadUnits, null, false, null);
+        this(scanPolicy, segments, maxReadUnits, null, false, null, List.of());
     }
 
     public AccessHints pinningPath() {
-        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias);
+        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias, trusted);
     }
 
     /** One segment of a scan, numbered from 0. */
     public record Segment(int number, int of) {}
 
     public AccessHints withScanPolicy(ScanPolicy policy) {
-        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias);
+        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias, trusted);
+    }
+
+    public AccessHints trusting(List<Scalar> rules) {
+        return rules.equals(trusted)
+                ? this
+                : new AccessHints(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, rules);
     }
 }

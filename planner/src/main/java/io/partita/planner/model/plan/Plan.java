@@ -115,24 +115,34 @@ public sealed interface Plan {
     /**
      * A write with the hints DRY_RUN, RATE or JOB.
      *
+     * @param foretellsReads whether its dry run has a column for read units
+     * @param mayDrawNumbers whether even its dry run may move a sequence
      * @param rate write units in a second; 0 for no limit
      * @param statement its text without hints, by which a job knows it again
      */
     record BulkWriting(
             Writing writing,
             boolean isDryRun,
+            boolean foretellsReads,
+            boolean mayDrawNumbers,
             double rate,
             @Nullable String job,
-            String statement) implements Bulk {
-        /** Those of a dry run. */
-        public static final List<ColumnDescription> COLUMNS = List.of(
+            String statement)
+            implements Bulk {
+        private static final List<ColumnDescription> COLUMNS = List.of(
                 new ColumnDescription("outcome", SqlType.STRING, null, null),
                 new ColumnDescription("items", SqlType.BIGINT, null, null),
                 new ColumnDescription("write_units", SqlType.BIGINT, null, null),
                 new ColumnDescription("item_key", SqlType.STRING, null, null),
                 new ColumnDescription("old_values", SqlType.MAP, null, null),
                 new ColumnDescription("new_values", SqlType.MAP, null, null),
-                new ColumnDescription("note", SqlType.STRING, null, null));
+                new ColumnDescription("note", SqlType.STRING, null, null),
+                new ColumnDescription("read_units", SqlType.BIGINT, null, null));
+
+        /** Those of a dry run. */
+        public List<ColumnDescription> columns() {
+            return foretellsReads ? COLUMNS : COLUMNS.subList(0, COLUMNS.size() - 1);
+        }
     }
 
     /** A rate of 0 stands for that of the job. */
@@ -281,9 +291,10 @@ public sealed interface Plan {
     /**
      * COPY FROM STDIN, which the client executes because it has the data.
      *
-     * @param columns one for each field of a line
+     * @param target the name of the table, or of the entity view through which it is written
+     * @param columns of the target, one for each field of a line
      */
-    record CopyingIn(SqlTable table, List<String> columns, CopyFormat format) implements Plan {}
+    record CopyingIn(SqlTable table, String target, List<String> columns, CopyFormat format) implements Plan {}
 
     /** COPY TO STDOUT, which the client executes by the text of a query. */
     record CopyingOut(String query, CopyFormat format) implements Plan {}

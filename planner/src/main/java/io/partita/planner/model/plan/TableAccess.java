@@ -54,7 +54,7 @@ public record TableAccess(
                 part.estimate(),
                 List.of(),
                 List.of(),
-                hints);
+                hints.trusting(part.departure().trusted()));
     }
 
     /** The accesses that send requests: the parts of a union, and otherwise this one. */

@@ -35,7 +35,7 @@ public final class Execution extends CallLimit {
     private final CallLimit outer = CallLimit.current();
     private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
     private final AtomicLong heldBytes = new AtomicLong();
-    private double sampledUnits;
+    private Meter meter;
     private final AtomicLong pinnedBytes = new AtomicLong();
     private final AtomicLong spilledBytes = new AtomicLong();
 
@@ -78,6 +78,8 @@ public final class Execution extends CallLimit {
         this.fetchSize = fetchSize;
         this.deadline = deadline;
         this.timeZone = timeZone;
+        this.meter = new Meter(
+                options, () -> tally.get().consumed(), outer instanceof Execution around ? around.meter : null);
     }
 
     /** An execution in UTC. */
@@ -209,6 +211,7 @@ public final class Execution extends CallLimit {
     private Execution child(SessionOptions own) {
         Execution child = new Execution(own, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
+        child.meter = meter;
         child.drawn = drawn;
         child.clock = clock;
         child.readCheck = readCheck;
@@ -433,24 +436,35 @@ public final class Execution extends CallLimit {
         tally.accumulateAndGet(more, Tally::plus);
     }
 
-    /** Notes the cost of a sample in the execution of this thread, if there is one. Other statements share the sample, so it is no part of the tally. */
-    public static void addSample(Consumed consumed) {
-        for (Execution execution = current() instanceof Execution own ? own : null;
-                execution != null;
-                execution = execution.parent) {
-            synchronized (execution.warnings) {
-                execution.sampledUnits += consumed.readUnits();
-            }
+    @Override
+    public void billed(double readUnits, double writeUnits) {
+        meter.bill(readUnits, writeUnits);
+    }
+
+    public Meter meter() {
+        return meter;
+    }
+
+    /** Applies the budget to the next read of any kind. */
+    public void beforeRead() {
+        Warning warning = meter.beforeRead();
+        if (warning != null) {
+            warn(warning);
         }
     }
 
-    /** The read units of the samples that this execution has caused. */
-    public double sampledUnits() {
-        synchronized (warnings) {
-            return sampledUnits;
-        }
+    /** The tally with the units of the meter, which also has those of samples, checks and the catalog. */
+    public Tally total() {
+        Tally own = tally();
+        Consumed consumed = new Consumed(
+                meter.reportedReadUnits(),
+                meter.writeUnits(),
+                own.consumed().indexes(),
+                own.consumed().saved());
+        return new Tally(consumed, own.requests(), own.itemsRead(), own.itemsReturned());
     }
 
+    /** What the requests of the plan have cost. */
     public Tally tally() {
         return tally.get();
     }

@@ -94,6 +94,16 @@ public enum Meaning {
     KEPT_DEPENDENCIES(3, 3),
     /** On Partita's engine, a SQL table may have more indexes than Amazon allows. */
     MANY_INDEXES(3, 3),
+    /** A write through an entity view keeps what the view does not show, and is refused if it would cut a key or rely on a hidden member. */
+    GUARDED_ENTITIES(3, 3),
+    /** A new time in a document table takes the form that the sample shows, and JSON that replaces its own text stays text. */
+    SAMPLED_FORMS(3, 3),
+    /** A statement also stops when its samples, and the reads of its checks and jobs, have spent its budget. A dry run foretells its reads. */
+    WHOLE_BUDGETS(3, 3),
+    /** A comment in the place of hints that has only DRY_RUN, RATE or JOB is refused. */
+    CHECKED_HINTS(3, 3),
+    /** A copy of a table gets neither the time to live nor the capacity of its source. */
+    INERT_COPIES(3, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -1,5 +1,6 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.Arguments;
@@ -92,7 +93,9 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
         if (!values.isEmpty() && !Truth.isKnown(values.get(0))) {
             return AttributeValue.nullValue();
         }
-        Object result = definition.body().apply(new Call(SchemaObjects.of(catalog, arguments), values));
+        CallLimit limit = arguments.execution() == null ? CallLimit.current() : arguments.execution();
+        Object result =
+                limit.apply(() -> definition.body().apply(new Call(SchemaObjects.of(catalog, arguments), values)));
         return SystemCatalog.value(result instanceof Optional<?> optional ? optional.orElse(null) : result);
     }
 

@@ -185,7 +185,7 @@ public final class AccessPathChooser {
         UniquePaths.of(request.with(weighing.keyConjuncts()), estimator)
                 .forEach(lookup -> keyed.add(weighing.unique(lookup)));
         keyed.removeIf(path -> path.path().reach() == Reach.OPEN
-                && targets.stream().anyMatch(scanned -> isComplete(scanned) && isMuchSmaller(scanned, path.target())));
+                && targets.stream().anyMatch(scanned -> isScannable(scanned) && isMuchSmaller(scanned, path.target())));
         PathRules rules = request.rules();
         if (!isOfUnion
                 && keyed.stream().noneMatch(PathRanking::hasFewKeys)
@@ -326,7 +326,12 @@ public final class AccessPathChooser {
 
     /** Whether a query or scan finds every item that qualifies. These pass over the entries with NULL. */
     private boolean isComplete(AccessTarget target) {
-        return target.named() || target.sparseBeyond(request.conjuncts()).isEmpty();
+        return target.named() || target.sparseBeyond(weighing.presumed()).isEmpty();
+    }
+
+    /** A scan trusts no rule. */
+    private boolean isScannable(AccessTarget target) {
+        return target.named() || target.sparseBeyond(weighing.certain()).isEmpty();
     }
 
     private boolean isMuchSmaller(AccessTarget scanned, AccessTarget other) {
@@ -352,7 +357,7 @@ public final class AccessPathChooser {
     /** Of scans only one that needs nothing fetched: an index that is scanned for its keys is no saving. */
     private CostedPath cheapestScan(List<AccessTarget> targets) {
         List<CostedPath> scans =
-                targets.stream().filter(this::isComplete).map(weighing::scan).toList();
+                targets.stream().filter(this::isScannable).map(weighing::scan).toList();
         CostedPath table = scans.get(0);
         return scans.stream()
                 .filter(scan -> scan.path() instanceof AccessPath.SegmentedScan segmented && !segmented.fetchesItems())
@@ -381,7 +386,7 @@ public final class AccessPathChooser {
                 chosen.estimate(),
                 considered,
                 advice,
-                new AccessChoice.Departure(replacesKeys, List.of()));
+                new AccessChoice.Departure(replacesKeys, List.of(), weighing.trustedBy(chosen)));
     }
 
     private List<Path> projection(CostedPath chosen) {
@@ -483,7 +488,7 @@ public final class AccessPathChooser {
             return "it holds only rows with "
                     + TableKeys.condition(target.key(), request.table().rules().packed());
         }
-        List<String> sparse = target.sparseBeyond(request.conjuncts());
+        List<String> sparse = target.sparseBeyond(weighing.presumed());
         if (sparse.isEmpty()
                 || (target.key().nullable().containsAll(sparse) && range(target).isPresent())) {
             return null;

@@ -1,7 +1,11 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.table.TableDescription.Size;
+import io.partita.planner.model.entity.EntityRules;
+import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.entity.SolvedKey;
+import io.partita.planner.model.entity.TrustedRules;
+import io.partita.planner.model.expression.HiddenMembers;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
@@ -22,6 +26,7 @@ import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.estimate.Estimator.KeyRanges;
 import io.partita.planner.optimize.estimate.Latitude;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,16 +46,67 @@ final class PathWeighing {
     private final List<SolvedKey> equations;
     private final List<Scalar> keyConjuncts;
 
+    /** The rules of a view that the read may take for true, and what follows from them for keys. */
+    private final List<Scalar> assumed;
+
+    private final List<Scalar> certain;
+
     PathWeighing(AccessRequest request, Estimator estimator) {
         this.request = request;
         this.estimator = estimator;
         this.isConsistent = request.rules().consistentUnits() || request.rules().mustBeConsistent();
-        List<Scalar> written = request.conjuncts().stream().map(this::forKeys).toList();
+        this.certain = HiddenMembers.opened(request.conjuncts());
+        this.assumed = assumed(request, estimator);
+        List<Scalar> written = presumed().stream().map(this::forKeys).toList();
         this.equations = request.table().isSqlTable() || request.rules().namedOnly()
                 ? List.of()
                 : SolvedKey.among(written, request.table().definition(), estimator);
+        // A key follows the first of several beginnings, and that of an equation is at least as long as a label.
         this.keyConjuncts = Stream.concat(
-                        written.stream(), equations.stream().flatMap(each -> each.conditions().stream()))
+                        equations.stream().flatMap(each -> each.conditions().stream()), written.stream())
+                .toList();
+    }
+
+    private static List<Scalar> assumed(AccessRequest request, Estimator estimator) {
+        EntityRules rules = request.rules().trusted();
+        if (rules == null) {
+            return List.of();
+        }
+        Set<String> ordered = AttributePaths.of(
+                        request.order().stream().map(OrderTerm::value).toList())
+                .attributes();
+        return TrustedRules.of(rules, request.table().definition(), request.conjuncts(), ordered, estimator);
+    }
+
+    /** The conditions that every qualifying item meets. */
+    List<Scalar> certain() {
+        return certain;
+    }
+
+    /** Those, and the rules that a read by a key may trust. */
+    List<Scalar> presumed() {
+        return assumed.isEmpty()
+                ? certain
+                : Stream.concat(certain.stream(), assumed.stream()).toList();
+    }
+
+    /** The equations without which a path might miss a member, or deliver it out of order. */
+    List<Scalar> trustedBy(CostedPath path) {
+        if (assumed.isEmpty() || path.path() instanceof AccessPath.SegmentedScan) {
+            return List.of();
+        }
+        List<Scalar> own = certain.stream().map(this::forKeys).toList();
+        Set<String> relied = new HashSet<>(path.target().sparseBeyond(certain));
+        relied.addAll(AttributePaths.of(path.cardinality().narrowing().stream()
+                        .filter(each -> !own.contains(each))
+                        .toList())
+                .attributes());
+        if (request.sorted() && path.order().wanted()) {
+            path.target().key().sorts().forEach(sort -> relied.add(sort.name()));
+        }
+        return assumed.stream()
+                .filter(rule -> KeyEquation.among(List.of(rule), request.table().definition()).stream()
+                        .anyMatch(each -> relied.contains(each.name())))
                 .toList();
     }
 

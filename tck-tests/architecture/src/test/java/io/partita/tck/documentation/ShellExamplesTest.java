@@ -53,6 +53,12 @@ class ShellExamplesTest {
         follow(Page.at("docs/clients/sdk.md"), Set.of("aws ", "python3 ", "npm ", "node "));
     }
 
+    @Test
+    @Tag("clients")
+    void runTheGuideWithAClientOfPostgresql() throws Exception {
+        follow(Page.at("docs/start/existing-table.md"), Set.of("python3 "));
+    }
+
     private void follow(Page page, Set<String> tools) throws Exception {
         List<Example> examples = page.examples().stream()
                 .filter(example -> ShellExample.runsHere(example, tools))

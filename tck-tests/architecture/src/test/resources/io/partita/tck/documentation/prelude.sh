@@ -6,7 +6,7 @@ run() { '@JAVA@' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC @CLASSES@ "$@"; }
 # Servers answer in the background, so that the next commands find them.
 partita() {
   case "$1 $2" in
-    server\ * | 'cluster demo') serve "$@" ;;
+    server\ * | gateway\ * | 'cluster demo') serve "$@" ;;
     *) run @COMMAND@ "$@" ;;
   esac
 }
@@ -19,7 +19,7 @@ serve() {
   servers+=($!)
   while read -r line <&"$output"; do
     printf '%s\n' "$line" >&2
-    case "$line" in *'JDBC: '* | 'Then: '*) cat <&"$output" >/dev/null & return ;; esac
+    case "$1 $line" in *'JDBC: '* | *' Then: '* | 'gateway PostgreSQL: '*) cat <&"$output" >/dev/null & return ;; esac
   done
   return 1
 }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Executes statements and shows what comes of them. For one thread; any thread may cancel. */
 final class StatementRunner {
     private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW", "DESCRIBE", "DESC");
-    private static final Set<String> WRITES =
-            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM", "COPY");
+    private static final Set<String> WRITES = Set.of(
+            "INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM", "COPY", "REPAIR");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
     private static final Set<String> TEXT_COLUMNS = Set.of("plan", "statement");
 
@@ -146,7 +146,7 @@ final class StatementRunner {
         String last = labels.get(labels.size() - 1);
         if (settings.isForPeople()
                 && DESCRIPTIONS.contains(new ScriptReader(text).nextWord())
-                && TEXT_COLUMNS.contains(last)) {
+                && (TEXT_COLUMNS.contains(last) || labels.contains("left_out"))) {
             if (labels.contains("left_out")) {
                 showProposals(rows);
             } else {
@@ -184,6 +184,7 @@ final class StatementRunner {
             results.writer()
                     .println("-- " + counted(rows.getLong("sampled_rows"), "row") + " of the sample, "
                             + rows.getLong("left_out") + " left out");
+            rows.getString("notes").lines().forEach(note -> results.writer().println("-- " + Printable.lines(note)));
             results.writer().println(rows.getString("statement") + ";");
         }
     }

@@ -25,13 +25,23 @@ import java.util.TreeMap;
  * @param types of all key attributes, those of indexes among them, and of the columns that are declared
  * @param required the attributes of the primary key that have no default and are no identity
  * @param names the names of all attributes, declared or sampled, in the order of {@code SELECT *}
+ * @param sampled the types of the undeclared attributes that have one
  */
 public record TableKey(
-        List<String> attributes, Map<String, ColumnType> types, List<String> required, Set<String> names) {
+        List<String> attributes,
+        Map<String, ColumnType> types,
+        List<String> required,
+        Set<String> names,
+        Map<String, ColumnType> sampled) {
     /** What the metadata remarks of columns that nobody has declared. */
     private static final String SAMPLED = "seen in a sample";
 
+    public TableKey(List<String> attributes, Map<String, ColumnType> types, List<String> required, Set<String> names) {
+        this(attributes, types, required, names, Map.of());
+    }
+
     public TableKey {
+        sampled = Map.copyOf(sampled);
         attributes = List.copyOf(attributes);
         types = Map.copyOf(types);
         required = List.copyOf(required);
@@ -60,21 +70,36 @@ public record TableKey(
             throws SQLException {
         List<String> required = new ArrayList<>(keys);
         Map<String, ColumnType> types = new HashMap<>();
+        Map<String, ColumnType> sampled = new HashMap<>();
         Set<String> names = new LinkedHashSet<>();
+        boolean isView;
+        try (ResultSet views = metadata.getTables(null, null, NamePattern.of(table, metadata), new String[] {"VIEW"})) {
+            isView = views.next();
+        }
         try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
             while (rows.next()) {
                 names.add(rows.getString("COLUMN_NAME"));
                 if (rows.getString("COLUMN_DEF") != null || "YES".equals(rows.getString("IS_AUTOINCREMENT"))) {
                     required.remove(rows.getString("COLUMN_NAME"));
                 }
-                if (isDeclared(rows)) {
-                    types.put(
-                            rows.getString("COLUMN_NAME"),
-                            type(rows.getInt("DATA_TYPE"), String.valueOf(rows.getString("TYPE_NAME"))));
+                String typeName = String.valueOf(rows.getString("TYPE_NAME"));
+                boolean isOfAnyType = typeName.equalsIgnoreCase("ANY")
+                        || typeName.toUpperCase(Locale.ROOT).startsWith("JSONB");
+                if (isDeclared(rows) && !(isView && isOfAnyType)) {
+                    types.put(rows.getString("COLUMN_NAME"), type(rows.getInt("DATA_TYPE"), typeName));
+                } else if (!isOfAnyType) {
+                    sampled.put(rows.getString("COLUMN_NAME"), type(rows.getInt("DATA_TYPE"), typeName));
                 }
             }
         }
-        return new TableKey(keys, types, required, names);
+        return new TableKey(keys, types, required, names, sampled);
+    }
+
+    /** The types of the declared columns, and of the sampled attributes. */
+    public Map<String, ColumnType> allTypes() {
+        Map<String, ColumnType> all = new HashMap<>(sampled);
+        all.putAll(types);
+        return all;
     }
 
     /** Dates and times are texts, which the table itself checks. Maps, lists and sets tell themselves by name only. */

@@ -101,8 +101,10 @@ public final class Nodes implements AutoCloseable {
      *     not answered it; UNAVAILABLE if no node was reached, this is closed, or the {@link CallLimit} ends the call
      */
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
-        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
-                .make(node -> call.apply(node.client()));
+        return Bills.of(
+                new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
+                        .make(node -> call.apply(node.client())),
+                effect);
     }
 
     /**
@@ -116,12 +118,13 @@ public final class Nodes implements AutoCloseable {
             String operation,
             DynamoDbRequest request,
             Function<DynamoDbClient, Page> bySdk) {
-        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(node -> {
+        Page answer = new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(node -> {
             Page compact = node.direct() == null || WritePrecondition.current().header() != null
                     ? null
                     : node.direct().call(operation, request, Objects.requireNonNull(Attempt.current()));
             return compact == null ? bySdk.apply(node.client()) : compact;
         });
+        return Bills.of(answer, effect);
     }
 
     /** A number that rises whenever an answer names another version of the catalog, or 0. */

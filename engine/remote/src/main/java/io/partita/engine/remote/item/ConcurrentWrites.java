@@ -140,5 +140,10 @@ public final class ConcurrentWrites {
             RuntimeException reason = interruption;
             return reason == null ? ofCaller.reasonToStop(waitedNanos) : reason;
         }
+
+        @Override
+        public void billed(double readUnits, double writeUnits) {
+            ofCaller.billed(readUnits, writeUnits);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.answer.CompactAnswer;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
@@ -49,6 +51,15 @@ public final class RemoteItemWrites {
                     ? schemas.send(List.of(request), () -> send(schemas.forEndpoint(request)))
                     : send(request);
         } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                // The endpoint charges for the item, but its answer does not say how much.
+                CallLimit.current()
+                        .billed(
+                                0,
+                                failure.item() == null
+                                        ? 1
+                                        : Math.ceil(failure.item().sizeBytes() / 1_024.0));
+            }
             throw request.options().returnItemOnFailure() ? failedConditions.withItem(request, failure) : failure;
         }
     }

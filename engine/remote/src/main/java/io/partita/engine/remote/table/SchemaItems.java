@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
 /**
@@ -82,6 +83,7 @@ final class SchemaItems {
                             systemTable,
                             client -> client.getItem(request -> request.tableName(systemTable)
                                     .key(key(table))
+                                    .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
                                     .consistentRead(true)))
                     .item();
         } catch (StoreException failure) {
@@ -135,6 +137,7 @@ final class SchemaItems {
         PutItemRequest request = PutItemRequest.builder()
                 .tableName(systemTable)
                 .item(item)
+                .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
                 .conditionExpression(before == null ? "attribute_not_exists(#r)" : "#r = :r")
                 .expressionAttributeNames(Map.of("#r", REVISION))
                 .expressionAttributeValues(before == null ? null : Map.of(":r", number(before.revision())))
@@ -172,6 +175,7 @@ final class SchemaItems {
                     systemTable,
                     client -> client.updateItem(request -> request.tableName(systemTable)
                             .key(key(table))
+                            .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
                             .updateExpression("SET #t = :t")
                             .conditionExpression("#r = :r")
                             .expressionAttributeNames(Map.of("#t", IN_TAGS, "#r", REVISION))
@@ -194,8 +198,9 @@ final class SchemaItems {
             nodes.call(
                     CallEffect.READ,
                     systemTable,
-                    client -> client.deleteItem(
-                            request -> request.tableName(systemTable).key(key(table))));
+                    client -> client.deleteItem(request -> request.tableName(systemTable)
+                            .key(key(table))
+                            .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)));
         } catch (StoreException absentOrDenied) {
             // A record that stays does no harm, because no other table gets its id.
         }

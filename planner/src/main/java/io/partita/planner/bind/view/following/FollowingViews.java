@@ -5,6 +5,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.bind.view.WrittenRules;
 import io.partita.planner.bind.view.following.TracedColumn.State;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -130,6 +131,13 @@ public final class FollowingViews {
             draft.members.stream()
                     .flatMap(
                             member -> TracedColumn.find(columns(change.before(), draft), member, State.BEFORE).stream())
+                    .filter(column -> !column.keepsName())
+                    .forEach(draft::lose);
+        }
+        WrittenRules rules = WrittenRules.of(view);
+        if (rules != null && !listsStars() && view.tables().contains(changedName())) {
+            rules.names()
+                    .flatMap(name -> TracedColumn.find(columns(change.before(), draft), name, State.BEFORE).stream())
                     .filter(column -> !column.keepsName())
                     .forEach(draft::lose);
         }

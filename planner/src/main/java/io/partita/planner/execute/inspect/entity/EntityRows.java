@@ -1,41 +1,30 @@
 package io.partita.planner.execute.inspect.entity;
 
-import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.Page;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.request.ScanRequest;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.execute.query.ListedRows;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of SHOW ENTITIES. */
 public final class EntityRows {
-    /** The sample is one page of each segment, and so at most 8 MB. */
-    private static final int SEGMENTS = 8;
-
-    private static final int PAGE_ITEMS = 1_250;
-    private static final int MOST_ENTITIES = 100;
     private static final List<ColumnDescription> COLUMNS = List.of(
             column("view_name", SqlType.STRING),
             column("sampled_rows", SqlType.BIGINT),
             column("left_out", SqlType.BIGINT),
-            column("statement", SqlType.STRING));
+            column("statement", SqlType.STRING),
+            column("breaking_rules", SqlType.BIGINT),
+            column("notes", SqlType.STRING));
 
     private EntityRows() {}
 
@@ -46,63 +35,47 @@ public final class EntityRows {
                     "\"" + table.name()
                             + "\" is a SQL table, which has one kind of row; SHOW ENTITIES takes a document table");
         }
-        EntitySample sample = new EntitySample(table.definition(), sample(table, store));
-        List<EntityGuess> guesses = new ArrayList<>();
-        for (List<Item> items : sample.entities().stream().limit(MOST_ENTITIES).toList()) {
-            CallLimit.current().check();
-            guesses.add(new EntityGuess(sample, items));
-        }
+        SpreadSample read = new SpreadSample(table, store);
+        EntitySample sample = new EntitySample(table.definition(), read.items());
+        List<EntityGuess> guesses = EntityGuesses.of(sample);
+        List<String> coverage = List.of(read.coverage());
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
         for (EntityGuess guess : guesses) {
-            EntityText text = new EntityText(sample, guess);
-            String view = EntityText.free(table.name() + "_" + (text.word().isEmpty() ? "item" : text.word()), names);
+            EntityText text = new EntityText(sample, guess, guesses);
+            String view = ProposalText.free(table.name() + "_" + (text.word().isEmpty() ? "item" : text.word()), names);
             rows.add(row(
-                    view, text.rows().size(), guess.items.size() - text.rows().size(), text.view(view, guesses)));
+                    view,
+                    text.rows().size(),
+                    guess.items.size() - text.rows().size(),
+                    text.view(view),
+                    text.breakingRules(),
+                    Stream.concat(coverage.stream(), text.notes(view).stream()).toList()));
             text.lists().forEach((attribute, elements) -> {
-                String ofList = EntityText.free(view + "_" + attribute, names);
-                rows.add(row(ofList, elements.size(), 0, text.viewOfList(ofList, view, attribute, elements)));
+                String ofList = ProposalText.free(view + "_" + attribute, names);
+                rows.add(row(
+                        ofList, elements.size(), 0, text.viewOfList(ofList, view, attribute, elements), 0, coverage));
             });
         }
         int others = sample.items.size()
                 - guesses.stream().mapToInt(guess -> guess.items.size()).sum();
-        if (others > 0) {
-            rows.add(row("", 0, others, "-- items of rarer entities"));
+        if (read.items().isEmpty() && !read.isWhole()) {
+            rows.add(row("", 0, 0, "-- the budget has paid for no item", 0, coverage));
+        } else if (others > 0) {
+            rows.add(row("", 0, others, "-- items of rarer entities", 0, coverage));
         }
         return new ListedRows(COLUMNS, rows);
     }
 
-    private static List<Item> sample(SqlTable table, ItemStore store) {
-        List<Item> items = new ArrayList<>();
-        try {
-            for (int segment = 0; segment < SEGMENTS; segment++) {
-                Page page = store.scan(new ScanRequest(
-                        table.name(),
-                        null,
-                        segment,
-                        SEGMENTS,
-                        ReadOptions.DEFAULT
-                                .withLimit(PAGE_ITEMS)
-                                .withConsistent(table.description().size().items() <= PAGE_ITEMS)));
-                Execution.addSample(page.consumed());
-                items.addAll(page.items());
-            }
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
-        }
-        // The proposals must not depend on the order of a store's hashes.
-        for (KeyAttribute key : table.definition().key().attributes()) {
-            items.sort((one, other) -> Values.compare(one.get(key.name()), other.get(key.name())));
-        }
-        return items;
-    }
-
-    private static List<@Nullable AttributeValue> row(String view, long rows, long leftOut, String statement) {
+    private static List<@Nullable AttributeValue> row(
+            String view, long rows, long leftOut, String statement, long breakingRules, List<String> notes) {
         return List.of(
                 AttributeValue.of(view),
                 AttributeValue.of(rows),
                 AttributeValue.of(leftOut),
-                AttributeValue.of(statement));
+                AttributeValue.of(statement),
+                AttributeValue.of(breakingRules),
+                AttributeValue.of(String.join("\n", notes)));
     }
 
     private static ColumnDescription column(String label, SqlType type) {

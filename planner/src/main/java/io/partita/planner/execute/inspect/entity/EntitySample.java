@@ -1,15 +1,21 @@
 package io.partita.planner.execute.inspect.entity;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.Truth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +24,8 @@ import java.util.stream.Stream;
 /** The sampled items of a table, and their division into entities by the labels and the numbers of parts of their keys. */
 final class EntitySample {
     /** The attributes in which libraries name the entity of an item. */
-    private static final Pattern KIND = Pattern.compile("(?i)__edb_[ev]__|_et|_type|__typename|entity(_?type|_?name)?");
+    private static final Pattern KIND = Pattern.compile(
+            "(?i)__edb_[ev]__|_et|_type|__typename|entity(_?type|_?name)?|_*cls|_*class|__type|discriminator");
 
     /** These may as well be data, so they divide nothing. */
     private static final Pattern MAYBE_KIND = Pattern.compile("(?i)type|kind|record_?type");
@@ -29,6 +36,10 @@ final class EntitySample {
     /** More words at one place of a key are data. */
     private static final int MOST_LABELS = 40;
 
+    private static final int MOST_KINDS = 12;
+    private static final int LEAST_OF_KIND = 2;
+
+    private final Set<String> discriminators = new HashSet<>();
     final TableDefinition table;
     final List<Item> items;
     private final Map<String, KeyText> keys = new LinkedHashMap<>();
@@ -51,9 +62,13 @@ final class EntitySample {
         return keys.containsKey(attribute);
     }
 
-    static boolean mayNameKind(String attribute) {
-        return KIND.matcher(attribute).matches()
-                || MAYBE_KIND.matcher(attribute).matches();
+    /** Whether the attribute divides entities, and is no mere data. */
+    boolean namesKind(String attribute) {
+        return KIND.matcher(attribute).matches() || discriminators.contains(attribute);
+    }
+
+    boolean mayNameKind(String attribute) {
+        return namesKind(attribute) || MAYBE_KIND.matcher(attribute).matches();
     }
 
     /** Whether an attribute has a meaning of its own, unlike {@code gsi1pk}. */
@@ -78,20 +93,63 @@ final class EntitySample {
                     .filter(KIND.asMatchPredicate())
                     .sorted()
                     .forEach(name -> shape.add(item.get(name)));
-            primary.forEach(key -> shape.add(parts(key, item).size()));
+            if (shape.isEmpty()) {
+                primary.forEach(key -> shape.add(parts(key, item).size()));
+            }
             byShape.computeIfAbsent(shape, none -> new ArrayList<>()).add(item);
         }
         Stream<List<Item>> groups = byShape.values().stream();
         for (KeyText key : primary) {
-            groups = groups.flatMap(group -> byLabels(group, key));
+            groups = groups.flatMap(group -> hasKind(group) ? Stream.of(group) : byLabels(group, key));
         }
-        return groups.sorted(Comparator.comparingInt(group -> -group.size())).toList();
+        return groups.flatMap(this::byDiscriminator)
+                .sorted(Comparator.comparingInt(group -> -group.size()))
+                .toList();
+    }
+
+    private static boolean hasKind(List<Item> group) {
+        return group.get(0).attributes().keySet().stream().anyMatch(KIND.asMatchPredicate());
+    }
+
+    /** An attribute of any name divides a group if the items of each of its values have an attribute of their own. */
+    private Stream<List<Item>> byDiscriminator(List<Item> group) {
+        for (String name : hasKind(group)
+                ? Set.<String>of()
+                : new TreeSet<>(group.get(0).attributes().keySet())) {
+            if (isKey(name)
+                    || name.toLowerCase(Locale.ROOT).matches(".*stat(e|us).*")
+                    || !group.stream().allMatch(item -> item.get(name) instanceof AttributeValue.StringValue)) {
+                continue;
+            }
+            Collection<List<Item>> kinds = group.stream()
+                    .collect(Collectors.groupingBy(item -> item.get(name), LinkedHashMap::new, Collectors.toList()))
+                    .values();
+            if (kinds.size() > 1
+                    && kinds.size() <= MOST_KINDS
+                    && kinds.stream().allMatch(kind -> kind.size() >= LEAST_OF_KIND && hasOwnAttribute(kind, group))) {
+                discriminators.add(name);
+                return kinds.stream();
+            }
+        }
+        return Stream.of(group);
+    }
+
+    private boolean hasOwnAttribute(List<Item> kind, List<Item> group) {
+        return kind.get(0).attributes().keySet().stream()
+                .filter(name -> !isKey(name) && kind.stream().allMatch(item -> Truth.isKnown(item.get(name))))
+                .anyMatch(name -> group.stream()
+                                .filter(item -> Truth.isKnown(item.get(name)))
+                                .count()
+                        == kind.size());
     }
 
     /** Labels and values take turns in a key, and a sort key may be a label alone. */
     private Stream<List<Item>> byLabels(List<Item> group, KeyText key) {
         int count = parts(key, group.get(0)).size();
         if (count == 1
+                && group.stream()
+                        .anyMatch(item ->
+                                KeyText.wordBefore(parts(key, item).get(0)).isEmpty())
                 && (isData(key.attribute()) || table.key().partition().name().equals(key.attribute()))) {
             return Stream.of(group);
         }
@@ -114,7 +172,7 @@ final class EntitySample {
         return IntStream.range(0, parts.size())
                 .filter(place -> place % 2 == 0)
                 .mapToObj(parts::get)
-                .map(part -> KeyText.isLabel(part) && !endsWithData(part, item) ? part : "")
+                .map(part -> KeyText.isLabel(part) && !endsWithData(part, item) ? part : KeyText.wordBefore(part))
                 .toList();
     }
 
@@ -122,6 +180,6 @@ final class EntitySample {
         return item.attributes().entrySet().stream()
                 .anyMatch(each -> isData(each.getKey())
                         && !mayNameKind(each.getKey())
-                        && PartSource.labelBefore(part, KeyText.text(each.getValue())) != null);
+                        && PartCandidates.labelBefore(part, KeyText.text(each.getValue())) != null);
     }
 }

@@ -1,19 +1,23 @@
 package io.partita.planner.execute.inspect.entity;
 
+import static io.partita.planner.execute.inspect.entity.ProposalText.free;
+import static io.partita.planner.execute.inspect.entity.ProposalText.literal;
+import static io.partita.planner.execute.inspect.entity.ProposalText.name;
+
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,19 +31,30 @@ final class EntityText {
 
     private final EntitySample sample;
     private final EntityGuess guess;
+    private final List<EntityGuess> others;
     private final List<Item> rows;
+
+    /** The attributes that seem to name the entity, but that its members need not have: the labels of their keys tell them from all others. */
+    private final Map<String, String> defaults = new TreeMap<>();
 
     /** What each column is, by its name. Those of the primary key come first. */
     private final Map<String, String> columns = new LinkedHashMap<>();
 
+    private final Map<PartSource, String> pieceNames = new HashMap<>();
     private final List<String> key;
+    private final Set<String> attributes;
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    EntityText(EntitySample sample, EntityGuess guess) {
+    EntityText(EntitySample sample, EntityGuess guess, List<EntityGuess> all) {
         this.sample = sample;
         this.guess = guess;
-        this.rows = guess.items.stream().filter(guess::selects).toList();
-        Set<String> attributes = InferredTypes.of(guess.items).keySet();
+        this.others = all.stream().filter(other -> !other.equals(guess)).toList();
+        this.rows = guess.items.stream().filter(guess::isMember).toList();
+        if (others.stream().flatMap(other -> other.items.stream()).noneMatch(guess::hasLabels)) {
+            guess.kinds.forEach(
+                    (name, kind) -> defaults.compute(name, (same, none) -> sample.namesKind(name) ? null : kind));
+        }
+        this.attributes = InferredTypes.of(guess.items).keySet();
         taken.addAll(attributes);
         for (KeyAttribute attribute : sample.table.key().attributes()) {
             addAttribute(attribute.name());
@@ -54,28 +69,19 @@ final class EntityText {
 
     private void add(PartSource part) {
         if (!guess.pieces.containsKey(part)) {
-            Optional.ofNullable(part.attribute()).ifPresent(this::addAttribute);
-        } else if (!columns.containsValue(sql(part))) {
-            columns.put(free(guess.pieces.get(part), taken), sql(part));
+            part.inputs().forEach(this::addAttribute);
+        } else if (!pieceNames.containsKey(part)) {
+            pieceNames.put(part, free(guess.pieces.get(part), taken));
+            columns.put(pieceNames.get(part), part.sql());
         }
     }
 
+    /** A default that no label repeats may be data. */
     private void addAttribute(String attribute) {
-        if (!guess.makes(attribute)) {
+        if (!guess.makes(attribute)
+                || (defaults.containsKey(attribute) && labels().noneMatch(defaults.get(attribute)::equalsIgnoreCase))) {
             columns.put(attribute, name(attribute));
         }
-    }
-
-    /** A plain name after some words, which it adds to those that are taken. */
-    static String free(String words, Set<String> taken) {
-        String plain = words.toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N}]+", "_")
-                .replaceAll("^_|_$", "");
-        String name = plain;
-        for (int number = 2; name.isEmpty() || !taken.add(name); number++) {
-            name = plain + "_" + number;
-        }
-        return name;
     }
 
     /** The items that its view shows. */
@@ -83,95 +89,174 @@ final class EntityText {
         return rows;
     }
 
-    /** What the entity is called: its kind, or the most telling label of its keys. */
-    String word() {
-        Stream<String> labels = guess.templates.stream()
-                .filter(each -> sample.table.key().contains(each.key().attribute()))
-                .flatMap(each -> each.parts().stream())
-                .filter(part -> part.attribute() == null && !part.label().isEmpty())
-                .map(PartSource::label)
-                .distinct();
-        return guess.kinds.values().stream().findFirst().orElseGet(() -> labels.collect(Collectors.joining("_")));
+    /** How many of them break an equation. */
+    long breakingRules() {
+        return rows.stream()
+                .filter(row -> !guess.templates.stream().allMatch(each -> each.holds(row)))
+                .count();
     }
 
-    String view(String view, List<EntityGuess> all) {
-        List<String> conditions = new ArrayList<>();
-        guess.kinds.forEach((attribute, kind) -> conditions.add(name(attribute) + " = " + literal(kind)));
-        for (EntityGuess.Template each : guess.templates) {
-            String equation = name(each.key().attribute()) + " = " + value(each);
-            conditions.add(
-                    each.guard() == null ? equation : "(" + name(each.guard()) + " IS NULL OR " + equation + ")");
-        }
-        guess.templates.stream()
-                .filter(each -> each.guard() == null)
+    /** What the entity is called: its kind, or the most telling label of its keys. */
+    String word() {
+        return guess.kinds.values().stream().findFirst().orElseGet(() -> labels().collect(Collectors.joining("_")));
+    }
+
+    private Stream<String> labels() {
+        return guess.ofPrimaryKey()
                 .flatMap(each -> each.parts().stream())
-                .map(PartSource::attribute)
-                .filter(input -> input != null && !sample.isKey(input))
-                .distinct()
-                .flatMap(this::type)
-                .forEach(conditions::add);
-        all.stream()
-                .filter(other -> !other.equals(guess) && other.items.stream().anyMatch(guess::selects))
+                .filter(part -> part.isFixed()
+                        || !KeyText.wordBefore(part.label() + "0").isEmpty())
+                .map(PartSource::label)
+                .filter(label -> !label.isEmpty())
+                .distinct();
+    }
+
+    String view(String view) {
+        List<String> conditions = new ArrayList<>(membership(guess));
+        defaults.forEach((name, kind) -> conditions.remove(name(name) + " = " + literal(kind)));
+        others.stream()
+                .filter(this::overlaps)
                 .flatMap(this::exclusion)
                 .distinct()
                 .forEach(conditions::add);
+        List<String> rules = rules();
         return "CREATE VIEW " + name(view) + " AS SELECT " + (columns.isEmpty() ? "*" : list(columns)) + " FROM "
                 + name(sample.table.name())
-                + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions));
+                + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions))
+                + " WITH RULES (" + String.join(", ", rules) + ")";
+    }
+
+    private List<String> membership(EntityGuess entity) {
+        return Stream.concat(
+                        entity.kinds.entrySet().stream()
+                                .map(kind -> name(kind.getKey()) + " = " + literal(kind.getValue())),
+                        entity.ofPrimaryKey()
+                                .flatMap(each ->
+                                        each
+                                                .conditions(entity.items
+                                                        .get(0)
+                                                        .get(each.key().attribute())
+                                                        .type())
+                                                .stream()))
+                .toList();
+    }
+
+    private boolean overlaps(EntityGuess other) {
+        return other.items.stream().anyMatch(guess::isMember);
+    }
+
+    /** The labels of one entity may be the beginning of those of another. */
+    private Stream<String> exclusion(EntityGuess other) {
+        List<String> own = new ArrayList<>(membership(other));
+        own.removeAll(membership(guess));
+        return own.isEmpty() || rows.stream().anyMatch(other::isMember)
+                ? Stream.empty()
+                : Stream.of("(" + String.join(" AND ", own) + ") IS NOT TRUE");
+    }
+
+    private List<String> rules() {
+        List<String> rules = new ArrayList<>();
+        for (KeyTemplate each : guess.templates) {
+            if (each.labels().size() > 1
+                    || !sample.table.key().contains(each.key().attribute())) {
+                rules.add(name(each.key().attribute()) + " = " + value(each)
+                        + (each.guard() == null ? "" : " WHEN " + each.guard().sql()));
+            }
+        }
+        guess.unexplained.forEach(name -> rules.add(name(name) + " UNEXPLAINED"));
+        guess.templates.stream()
+                .flatMap(KeyTemplate::inputs)
+                .filter(input -> !sample.isKey(input))
+                .distinct()
+                .flatMap(this::check)
+                .forEach(rules::add);
+        defaults.forEach((name, kind) -> rules.add(name(name) + " DEFAULT " + literal(kind)));
+        Set<String> identity =
+                new HashSet<>(guess.ofPrimaryKey().flatMap(KeyTemplate::inputs).toList());
+        sample.table.key().attributes().forEach(attribute -> identity.add(attribute.name()));
+        AttributeRules ofAttributes = new AttributeRules(rows, identity);
+        attributes.stream()
+                .filter(name -> !guess.makes(name))
+                .flatMap(name -> ofAttributes.of(name).stream())
+                .forEach(rules::add);
+        return rules;
     }
 
     /** With a known type, a parameter makes one key. With a known length, the key is in the order of the value. */
-    private Stream<String> type(String input) {
-        if (!rows.stream().allMatch(row -> row.get(input) instanceof AttributeValue.StringValue)) {
-            return Stream.empty();
+    private Stream<String> check(String input) {
+        List<AttributeValue> values =
+                rows.stream().map(row -> row.get(input)).filter(Truth::isKnown).toList();
+        if (!values.stream().allMatch(AttributeValue.StringValue.class::isInstance)) {
+            return Stream.of(AttributeType.N, AttributeType.BOOL)
+                    .filter(type -> values.stream().allMatch(value -> value.type() == type))
+                    .map(type -> "CHECK (attribute_type(" + name(input) + ", '" + type + "'))");
         }
-        List<String> shapes = rows.stream()
-                .map(row -> KeyText.text(row.get(input)))
+        List<String> shapes = values.stream()
+                .map(KeyText::text)
                 .map(text -> TIME.matcher(text).matches() ? text.replaceAll("\\d", "_") : "")
                 .distinct()
                 .toList();
-        return Stream.of(
-                shapes.size() == 1 && !shapes.get(0).isEmpty()
+        return Stream.of("CHECK ("
+                + (shapes.size() == 1 && !shapes.get(0).isEmpty()
                         ? name(input) + " LIKE " + literal(shapes.get(0))
-                        : "attribute_type(" + name(input) + ", 'S')");
+                        : "attribute_type(" + name(input) + ", 'S')")
+                + ")");
     }
 
-    /** A key without a label also fits the items of entities that have one. */
-    private Stream<String> exclusion(EntityGuess other) {
-        return other.templates.stream()
-                .filter(each -> sample.table.key().contains(each.key().attribute())
-                        && rows.stream().noneMatch(each::holds))
-                .map(each -> name(each.key().attribute()) + " IS DISTINCT FROM " + value(each))
-                .limit(1);
-    }
-
-    private String value(EntityGuess.Template template) {
+    private String value(KeyTemplate template) {
+        List<String> labels = template.labels();
+        List<PartSource> values =
+                template.parts().stream().filter(part -> !part.isFixed()).toList();
         List<String> operands = new ArrayList<>();
-        StringBuilder fixed = new StringBuilder();
-        for (int place = 0; place < template.parts().size(); place++) {
-            PartSource part = template.parts().get(place);
-            fixed.append(place == 0 ? "" : template.key().separator()).append(part.label());
-            if (part.attribute() != null) {
-                if (!fixed.isEmpty() || isConverted(template, part)) {
-                    operands.add(literal(fixed.toString()));
-                }
-                operands.add(sql(part));
-                fixed.setLength(0);
+        for (int place = 0; place < labels.size(); place++) {
+            if (!labels.get(place).isEmpty() || (place == 0 && isConverted(template))) {
+                operands.add(literal(labels.get(place)));
             }
-        }
-        if (!fixed.isEmpty()) {
-            operands.add(literal(fixed.toString()));
+            if (place < values.size()) {
+                PartSource part = values.get(place);
+                operands.add(pieceNames.containsKey(part) ? name(pieceNames.get(part)) : part.sql());
+            }
         }
         return String.join(" || ", operands);
     }
 
     /** Whether a key is only the text of a number. */
-    private boolean isConverted(EntityGuess.Template template, PartSource part) {
+    private boolean isConverted(KeyTemplate template) {
         return template.parts().size() == 1
                 && rows.stream()
                         .anyMatch(row -> row.get(template.key().attribute()) instanceof AttributeValue.StringValue
-                                && Truth.isKnown(row.get(part.attribute()))
-                                && row.get(part.attribute()).type() != AttributeType.S);
+                                && template.inputs()
+                                        .map(row::get)
+                                        .anyMatch(value -> Truth.isKnown(value) && value.type() != AttributeType.S));
+    }
+
+    /** What the user has to check before she writes through the view. */
+    List<String> notes(String view) {
+        List<String> notes = new ArrayList<>(guess.doubts);
+        guess.unexplained.forEach(name -> notes.add(
+                "no attribute explains the index key " + name + ", so writes cannot keep it right; add its rule"));
+        if (breakingRules() > 0) {
+            notes.add("keys break the rules in " + breakingRules() + " of the sampled items; CHECK VIEW " + name(view)
+                    + " lists all");
+        }
+        if (others.stream()
+                .anyMatch(other -> overlaps(other) && exclusion(other).findAny().isEmpty())) {
+            notes.add(
+                    "it also shows items of another entity, whose keys have the same labels; add a condition that tells them apart");
+        }
+        if (others.stream().anyMatch(other -> guardsValuesOf(other, word()))) {
+            notes.add(
+                    "the application keeps values unique with items of their own, which writes through this view do not follow");
+        }
+        return notes;
+    }
+
+    /** OneTable has keys such as {@code _unique#User#email#ann@example.org}. */
+    private boolean guardsValuesOf(EntityGuess other, String word) {
+        String partition = sample.table.key().partition().name();
+        return other.items.stream()
+                .map(item -> String.valueOf(KeyText.text(item.get(partition))).toLowerCase(Locale.ROOT))
+                .anyMatch(text -> text.matches("_?uniq.*") && text.contains(word.toLowerCase(Locale.ROOT)));
     }
 
     /** The elements of each attribute that is a list of maps. */
@@ -210,20 +295,5 @@ final class EntityText {
                 .map(each -> each.getValue()
                         + (each.getValue().equals(name(each.getKey())) ? "" : " AS " + name(each.getKey())))
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String sql(PartSource part) {
-        return part.expression().apply(name(part.attribute()));
-    }
-
-    /** Quotes keep the capitals of a name in every dialect. */
-    private static String name(String name) {
-        return name.equals(name.toLowerCase(Locale.ROOT))
-                ? DefinitionText.name(name)
-                : '"' + name.replace("\"", "\"\"") + '"';
-    }
-
-    private static String literal(String text) {
-        return "'" + text.replace("'", "''") + "'";
     }
 }

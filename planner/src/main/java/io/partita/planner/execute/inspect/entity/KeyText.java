@@ -19,6 +19,16 @@ record KeyText(String attribute, String separator) {
     /** ElectroDB ends the name of an entity with its version. */
     private static final Pattern LABEL = Pattern.compile("[\\p{Alpha}_\"-]*|\\$[\\w-]+|v\\d");
 
+    /** A word before a value, without a separator, as in {@code ORDER_101}. */
+    private static final Pattern WORD_BEFORE =
+            Pattern.compile("(\\p{Upper}{2,}[_-](?=\\p{Upper}*[^\\p{Upper}_-])|\\p{Alpha}{2,}_(?=\\d)).+");
+
+    /** The word with its sign, or the empty text. */
+    static String wordBefore(String part) {
+        Matcher word = WORD_BEFORE.matcher(part);
+        return word.matches() ? word.group(1) : "";
+    }
+
     static KeyText of(String attribute, List<Item> sample) {
         List<String> values = sample.stream()
                 .map(item -> text(item.get(attribute)))

@@ -1,13 +1,13 @@
 package io.partita.planner.execute.inspect.entity;
 
-import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import java.util.Arrays;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,81 +15,72 @@ import org.jspecify.annotations.Nullable;
  * Where one part of a key comes from.
  *
  * @param label the fixed text before the value
- * @param attribute the one that the value is read from; null if the label is all
- * @param expression the value in SQL, for the name of that attribute
+ * @param inputs the attributes that the value is read from; none if the label is all
+ * @param sql the value
  * @param value the same for an item
  */
-record PartSource(
-        String label,
-        @Nullable String attribute,
-        UnaryOperator<String> expression,
-        Function<Item, @Nullable String> value) {
+record PartSource(String label, List<String> inputs, String sql, Function<Item, @Nullable String> value) {
     static PartSource fixed(String label) {
-        return new PartSource(label, null, name -> "", item -> "");
+        return new PartSource(label, List.of(), "", item -> "");
     }
 
     /** A part that only the key has, from 0. */
     static PartSource piece(KeyText key, int place) {
-        return of(
-                "",
-                key.attribute(),
-                name -> "SPLIT_PART(" + name + ", '" + key.separator() + "', " + (place + 1) + ")",
-                text -> Arrays.stream(text.split(Pattern.quote(key.separator()), -1))
-                        .skip(place)
-                        .findFirst()
-                        .orElse(""));
+        return of(Path.of(key.attribute()))
+                .changed(
+                        "SPLIT_PART(%s, '" + key.separator() + "', " + (place + 1) + ")",
+                        text -> Arrays.stream(text.split(Pattern.quote(key.separator()), -1))
+                                .skip(place)
+                                .findFirst()
+                                .orElse(""));
     }
 
-    static PartSource whole(KeyText key) {
-        return of("", key.attribute(), name -> "SUBSTRING(" + name + ", 1)", text -> text);
+    /** All that follows the fixed beginning of a key. It may have separators too. */
+    static PartSource rest(KeyText key, String beginning) {
+        return of(Path.of(key.attribute()))
+                .changed(
+                        "SUBSTRING(%s, " + (beginning.codePointCount(0, beginning.length()) + 1) + ")",
+                        text -> text.substring(Math.min(text.length(), beginning.length())));
     }
 
-    /** The ways in which a part of one item may be made of an attribute, the likeliest first. */
-    static Stream<PartSource> candidates(String part, Item item, String attribute, boolean prefersLower) {
-        String value = KeyText.text(item.get(attribute));
-        String before = labelBefore(part, value);
-        if (before == null) {
-            return Stream.empty();
-        }
-        int width = part.length() - before.length();
-        if (width > value.length()) {
-            return Stream.of(of(
-                    before,
-                    attribute,
-                    name -> "LPAD('' || " + name + ", " + width + ", '0')",
-                    text -> "0".repeat(Math.max(0, width - text.length())) + text));
-        }
-        PartSource plain = of(before, attribute, name -> name, text -> text);
-        if (item.get(attribute).type() != AttributeType.S) {
-            return Stream.of(plain);
-        }
-        PartSource lower = of(before, attribute, name -> "LOWER(" + name + ")", text -> text.toLowerCase(Locale.ROOT));
-        PartSource upper = of(before, attribute, name -> "UPPER(" + name + ")", text -> text.toUpperCase(Locale.ROOT));
-        return prefersLower && !value.matches("\\d{4}-\\d\\d-\\d\\d")
-                ? Stream.of(lower, plain, upper)
-                : Stream.of(plain, lower, upper);
+    /** An attribute, or a member of a map, as it is. */
+    static PartSource of(Path path) {
+        String sql = Stream.concat(
+                        Stream.of(path.attribute()), path.steps().stream().map(step -> ((Path.Name) step).name()))
+                .map(ProposalText::name)
+                .collect(Collectors.joining("."));
+        return new PartSource("", List.of(path.attribute()), sql, item -> KeyText.text(path.in(item)));
     }
 
-    /** The label of a part that ends with a value in any case, perhaps behind zeros; null for any other part. */
-    static @Nullable String labelBefore(String part, @Nullable String value) {
-        if (value == null
-                || value.isEmpty()
-                || !part.regionMatches(true, part.length() - value.length(), value, 0, value.length())) {
-            return null;
-        }
-        String before = part.substring(0, part.length() - value.length()).replaceFirst("(?<!0)0+$", "");
-        return before.matches("(\\p{Alpha}\\w*[_:=-])?") ? before : null;
+    /** @param pattern SQL with {@code %s} for this value */
+    PartSource changed(String pattern, UnaryOperator<String> change) {
+        return new PartSource(label, inputs, pattern.replace("%s", sql), item -> {
+            String text = value.apply(item);
+            return text == null ? null : change.apply(text);
+        });
     }
 
-    private static PartSource of(
-            String label, String attribute, UnaryOperator<String> expression, UnaryOperator<String> change) {
+    /** A longer value stays whole, as in the libraries that pad keys. */
+    PartSource padded(int width) {
+        return changed(
+                "LPAD('' || %s, GREATEST(" + width + ", LENGTH('' || %s)), '0')",
+                text -> "0".repeat(Math.max(0, width - text.length())) + text);
+    }
+
+    PartSource after(String text) {
+        return new PartSource(text, inputs, sql, value);
+    }
+
+    PartSource followedBy(PartSource next) {
         return new PartSource(
                 label,
-                attribute,
-                expression,
-                item -> Optional.ofNullable(KeyText.text(item.get(attribute)))
-                        .map(change)
-                        .orElse(null));
+                Stream.concat(inputs.stream(), next.inputs.stream()).toList(),
+                sql + (next.label.isEmpty() ? "" : " || " + ProposalText.literal(next.label)) + " || " + next.sql,
+                item -> value.apply(item) == null || next.of(item) == null ? null : value.apply(item) + next.of(item));
+    }
+
+    boolean isFixed() {
+        return inputs.isEmpty();
     }
 
     /** The part for an item, or null if it lacks the value. */

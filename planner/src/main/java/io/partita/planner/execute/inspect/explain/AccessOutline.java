@@ -69,6 +69,11 @@ final class AccessOutline {
                                     : describe(choice.path()))
                             .collect(Collectors.joining("; "))));
         }
+        if (!access.hints().trusted().isEmpty()) {
+            details.add(new Outline.Text(
+                    "trusts the rules",
+                    access.hints().trusted().stream().map(this::text).collect(Collectors.joining(", "))));
+        }
         if (access.consistent() != null) {
             details.add(new Outline.Text("consistent", String.valueOf(access.consistent())));
         }

@@ -22,6 +22,7 @@ import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,15 +118,8 @@ public final class MeteredStore {
 
     /** @param isLast whether a first page is all that the access reads; null if the access has other reads */
     Page query(QueryRequest request, @Nullable Predicate<Page> isLast) {
-        checkRead();
-        try {
-            return tallied(read(
-                    snapshot ->
-                            store.query(request.withOptions(request.options().in(snapshot))),
-                    isLast));
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
-        }
+        return page(
+                snapshot -> store.query(request.withOptions(request.options().in(snapshot))), isLast);
     }
 
     public Page scan(ScanRequest request) {
@@ -133,14 +128,22 @@ public final class MeteredStore {
 
     /** @param isLast as for a query */
     Page scan(ScanRequest request, @Nullable Predicate<Page> isLast) {
-        checkRead();
-        try {
-            Page page = read(
-                    snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), isLast);
-            return tallied(page);
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
-        }
+        return page(snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), isLast);
+    }
+
+    private Page page(Function<@Nullable Snapshot, Page> request, @Nullable Predicate<Page> isLast) {
+        Supplier<Page> reading = () -> {
+            checkRead();
+            checkBudget();
+            try {
+                return tallied(read(request, isLast));
+            } catch (StoreException failure) {
+                throw QueryException.of(failure);
+            }
+        };
+        return hasBudget() && !isInThisProcess()
+                ? execution.meter().inTurn((maxReadUnits - spent()) / MOST_OF_A_PAGE, reading)
+                : reading.get();
     }
 
     /** The number of items that the store keeps, which costs a request and nothing else. */
@@ -222,9 +225,7 @@ public final class MeteredStore {
         if (averageBytes <= 0) {
             return Integer.MAX_VALUE;
         }
-        double budget = maxReadUnits <= 0
-                ? Double.MAX_VALUE
-                : maxReadUnits - execution.tally().consumed().readUnits();
+        double budget = maxReadUnits <= 0 ? Double.MAX_VALUE : maxReadUnits - spent();
         double scans = gate == null ? Double.MAX_VALUE : gate.left();
         // Where more is left than a page can have, the page needs no bound.
         double left = Math.min(budget, scans < MOST_OF_A_PAGE ? scans : Double.MAX_VALUE);
@@ -277,12 +278,18 @@ public final class MeteredStore {
         checkBudget();
     }
 
+    private double spent() {
+        return execution.options().has(Meaning.WHOLE_BUDGETS)
+                ? execution.meter().readUnits()
+                : execution.tally().consumed().readUnits();
+    }
+
     private void checkBudget() {
         if (maxReadUnits <= 0) {
             return;
         }
         Execution.Tally tally = execution.tally();
-        if (tally.consumed().readUnits() > maxReadUnits) {
+        if (spent() > maxReadUnits) {
             throw new QueryException(
                     QueryErrorCode.BUDGET_EXCEEDED,
                     String.format(
@@ -290,7 +297,7 @@ public final class MeteredStore {
                             "the statement stopped at %.1f read units, over its budget of %.1f; it had sent %d requests,"
                                     + " read %d items and got %d of them. A key condition or an index would make it"
                                     + " cheaper; maxReadUnits or the hint BUDGET(units n) allows more",
-                            tally.consumed().readUnits(),
+                            spent(),
                             maxReadUnits,
                             tally.requests(),
                             tally.itemsRead(),

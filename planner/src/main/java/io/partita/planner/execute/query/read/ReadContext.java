@@ -124,6 +124,7 @@ public record ReadContext(
             throw new QueryException(
                     QueryErrorCode.BUDGET_EXCEEDED, "a hint of this session cannot raise the budget (maxReadUnits)");
         }
+        execution.meter().allowReads(budget);
         return new MeteredStore(store, execution, budget, ReadGate.of(access, demand, this), state);
     }
 

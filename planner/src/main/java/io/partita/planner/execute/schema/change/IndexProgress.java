@@ -28,6 +28,11 @@ final class IndexProgress extends CallLimit {
         return outer.reasonToStop(waitedNanos);
     }
 
+    @Override
+    public void billed(double readUnits, double writeUnits) {
+        outer.billed(readUnits, writeUnits);
+    }
+
     /** Amazon's sizes are hours old, so they show no progress. */
     @Override
     public void whileBuilding() {

@@ -37,8 +37,8 @@ public record BulkTarget(
         return writer.apply(plan, context.on(store)).items();
     }
 
-    /** Counts the reads by key that a bulk change adds to its scan, and holds them to the pace of scans. */
-    void payForReads(StoredItems stored) {
+    /** Counts the reads by key that a bulk change adds to its scan, holds them to the pace of scans, and returns their units. */
+    double payForReads(StoredItems stored) {
         Consumed consumed = stored.takeConsumed();
         context.execution().addCapacity(consumed);
         double rate = context.execution().options().scanUnitsPerSecond();
@@ -47,5 +47,6 @@ public record BulkTarget(
                     .pause()
                     .inSteps(Duration.ofMillis((long) (1_000 * consumed.readUnits() / rate)), context.execution());
         }
+        return consumed.readUnits();
     }
 }

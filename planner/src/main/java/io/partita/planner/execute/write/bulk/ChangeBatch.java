@@ -250,7 +250,7 @@ final class ChangeBatch {
                         table,
                         ANY_KEY,
                         changes.stream()
-                                .flatMap(this::assigned)
+                                .flatMap(change -> Stream.concat(assigned(change), change.advanced()))
                                 .distinct()
                                 .<WritePlan.Assignment>map(name -> new WritePlan.Remove(Path.of(name)))
                                 .toList(),
@@ -278,8 +278,12 @@ final class ChangeBatch {
                 new WriteRequest.UpdateItem(
                         table.name(),
                         key(change),
-                        new Update(assigned(change)
-                                .map(name -> action(name, change.after().get(name)))
+                        new Update(Stream.concat(
+                                        assigned(change)
+                                                .map(name -> action(
+                                                        name, change.after().get(name))),
+                                        change.advanced()
+                                                .map(name -> new Update.Add(Path.of(name), AttributeValue.of(1))))
                                 .toList()),
                         options);
         };

@@ -2,6 +2,7 @@ package io.partita.planner.execute.write.bulk;
 
 import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -12,14 +13,19 @@ import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.StoredItems;
 import io.partita.planner.execute.write.transaction.WriteEvaluation;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.entity.Entity;
+import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Passes on what the writes of a dry run would change. For one thread. */
@@ -31,6 +37,7 @@ final class ChangeRecorder implements DryRunStore.Observer {
     private final Listener listener;
     private final Map<ItemId, ItemChange> changes = new LinkedHashMap<>();
     private long rows;
+    private double keyReadUnits;
 
     interface Listener {
         void changes(List<ItemChange> changes);
@@ -62,7 +69,7 @@ final class ChangeRecorder implements DryRunStore.Observer {
     @Override
     public @Nullable List<WriteOutcome> begin(List<WriteRequest> writes, StoredItems stored) {
         changes.clear();
-        target.payForReads(stored);
+        keyReadUnits += target.payForReads(stored);
         return constraints == null ? null : constraints.rehearse(writes);
     }
 
@@ -73,12 +80,58 @@ final class ChangeRecorder implements DryRunStore.Observer {
                 ? new WriteEvaluation(table.definition(), write).after(before)
                 : ConstrainedWrites.completed(table, before, update.applyTo(before), update, context.arguments());
         Set<String> inputs = new HashSet<>(NamedAttributes.of(write.options().condition(), update));
+        Set<String> keyInputs = keyInputs(before, after);
+        inputs.addAll(keyInputs);
         inputs.removeIf(table.definition().key()::contains);
+        keyInputs.retainAll(inputs);
         if (before != null || after != null) {
             changes.put(
-                    id, new ItemChange(changes.containsKey(id) ? changes.get(id).before() : before, after, inputs));
+                    id,
+                    new ItemChange(
+                            changes.containsKey(id) ? changes.get(id).before() : before,
+                            after,
+                            inputs,
+                            keyInputs,
+                            versions(before, after, keyInputs)));
         }
         return after;
+    }
+
+    /** The inputs of each key of an entity that the change touches, also if the item has no such key now. */
+    private Set<String> keyInputs(@Nullable Item before, @Nullable Item after) {
+        Entity entity = table.entity();
+        Set<String> changed = entity == null ? Set.of() : ItemChange.differing(before, after);
+        Set<String> inputs = new HashSet<>();
+        for (String key : changed.isEmpty() ? List.<String>of() : entity.keys()) {
+            if (changed.contains(key) || entity.sourcesOf(key).anyMatch(changed::contains)) {
+                entity.sourcesOf(key).filter(name -> !Entity.isPiece(name)).forEach(inputs::add);
+            }
+        }
+        return inputs;
+    }
+
+    /** The attributes that a rule ON UPDATE has raised by one. One that is in a key has to go back with that key. */
+    private Set<String> versions(@Nullable Item before, @Nullable Item after, Set<String> keyInputs) {
+        if (table.entity() == null || before == null || after == null) {
+            return Set.of();
+        }
+        Map<String, Scalar> stamps = table.entity().rules().stamps();
+        return stamps.keySet().stream()
+                .filter(name -> KeyEquation.attributes(stamps.get(name)).contains(name) && !keyInputs.contains(name))
+                .filter(name -> number(after.get(name))
+                                .subtract(number(before.get(name)))
+                                .compareTo(BigDecimal.ONE)
+                        == 0)
+                .collect(Collectors.toSet());
+    }
+
+    private static BigDecimal number(@Nullable AttributeValue value) {
+        return value instanceof AttributeValue.NumberValue number ? number.value() : BigDecimal.ZERO;
+    }
+
+    /** The units of the reads by key, which a job has too, and a plain statement has not. */
+    double keyReadUnits() {
+        return keyReadUnits;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Meter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -27,11 +28,18 @@ public final class DryRun implements ChangeRecorder.Listener {
     private static final int SHOWN_CHANGES = 10;
     private static final int SHOWN_FAILURES = 1_000;
     private static final double UNIT_BYTES = 1_024;
+    private static final double READ_UNIT_BYTES = 4_096;
 
     private final SqlTable table;
     private final List<List<@Nullable AttributeValue>> changes = new ArrayList<>();
     private final List<List<@Nullable AttributeValue>> failures = new ArrayList<>();
-    private long units;
+    private long tableUnits;
+    private long indexUnits;
+
+    /** What a job would keep in its table, and read again before it deletes. */
+    private long storedBytes;
+
+    private long rereadUnits;
     private long failed;
 
     private DryRun(SqlTable table) {
@@ -41,9 +49,23 @@ public final class DryRun implements ChangeRecorder.Listener {
     public static RowCursor of(Plan.BulkWriting plan, BulkTarget target) {
         WritePlan write = plan.writing().write();
         DryRun run = new DryRun(write.table());
-        long items = target.write(write, new ChangeRecorder(write, target, run).store());
-        // Rows with rules are written in transactions, which cost twice.
-        long units = ConstrainedWrites.areNeeded(write) ? 2 * run.units : run.units;
+        Meter meter = target.context().execution().meter();
+        double readBefore = meter.readUnits();
+        ChangeRecorder recorder = new ChangeRecorder(write, target, run);
+        long items = target.write(write, recorder.store());
+        double read = meter.readUnits() - readBefore;
+        boolean isJob = plan.job() != null;
+        // Rows with rules are written in transactions, which cost twice in the table. A job has made the keys of an
+        // entity beforehand.
+        boolean isTransacted = ConstrainedWrites.areNeeded(write)
+                && !(isJob
+                        && write.table().entity() != null
+                        && !write.table().rules().needGuards());
+        long units = (isTransacted ? 2 : 1) * run.tableUnits
+                + run.indexUnits
+                + (isJob ? (long) Math.ceil(run.storedBytes / UNIT_BYTES) : 0);
+        double readUnits =
+                isJob ? read + run.rereadUnits + run.storedBytes / READ_UNIT_BYTES : read - recorder.keyReadUnits();
         AttributeValue time = plan.rate() == 0
                 ? null
                 : AttributeValue.of("about " + (long) Math.ceil(units / plan.rate()) + " s at this rate");
@@ -55,19 +77,26 @@ public final class DryRun implements ChangeRecorder.Listener {
                 null,
                 null,
                 null,
-                time));
+                time,
+                AttributeValue.of((long) Math.ceil(readUnits))));
         rows.add(Arrays.asList(
-                AttributeValue.of("would fail"), AttributeValue.of(run.failed), null, null, null, null, null));
+                AttributeValue.of("would fail"), AttributeValue.of(run.failed), null, null, null, null, null, null));
         rows.addAll(run.changes);
         rows.addAll(run.failures);
-        return new ListedRows(Plan.BulkWriting.COLUMNS, rows);
+        rows.replaceAll(row -> row.subList(0, plan.columns().size()));
+        return new ListedRows(plan.columns(), rows);
     }
 
     @Override
     public void changes(List<ItemChange> batch) {
         for (ItemChange change : batch) {
-            units += units(change, table.definition().key(), null);
-            table.definition().indexes().forEach(index -> units += units(change, index.key(), index.projection()));
+            tableUnits += units(change, table.definition().key(), null);
+            storedBytes += change.reduced(table).images().stream()
+                    .mapToLong(image -> image.item().sizeBytes())
+                    .sum();
+            rereadUnits +=
+                    change.after() == null ? (long) Math.ceil(change.row().sizeBytes() / READ_UNIT_BYTES) : 0;
+            table.definition().indexes().forEach(index -> indexUnits += units(change, index.key(), index.projection()));
             if (changes.size() < SHOWN_CHANGES && !change.changed().isEmpty()) {
                 changes.add(Arrays.asList(
                         AttributeValue.of(change.kind().name().toLowerCase(Locale.ROOT)),
@@ -76,6 +105,7 @@ public final class DryRun implements ChangeRecorder.Listener {
                         key(change.row()),
                         shown(change.before(), change),
                         shown(change.after(), change),
+                        null,
                         null));
             }
         }
@@ -91,7 +121,8 @@ public final class DryRun implements ChangeRecorder.Listener {
                     key(row),
                     null,
                     null,
-                    AttributeValue.of(failure.code().sqlState() + ": " + failure.getMessage())));
+                    AttributeValue.of(failure.code().sqlState() + ": " + failure.getMessage()),
+                    null));
         }
         return true;
     }

@@ -1,6 +1,8 @@
 package io.partita.planner.execute.write.bulk;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.access.RowLog;
@@ -21,8 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param before null for an insert
  * @param after null for a delete
  * @param inputs the attributes that have decided on an update and on its values
+ * @param keyInputs those of them that a view has made keys of, so that the old keys are right only while they stay
+ * @param versions the attributes that a rule of a view counts up. An undo counts them up too, so that no writer meets a version twice
  */
-record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> inputs) {
+record ItemChange(
+        @Nullable Item before, @Nullable Item after, Set<String> inputs, Set<String> keyInputs, Set<String> versions) {
+    private static final AttributeValue OF_KEY = AttributeValue.of(true);
+    private static final AttributeValue OF_VERSION = AttributeValue.of(1);
+
+    ItemChange(@Nullable Item before, @Nullable Item after, Set<String> inputs) {
+        this(before, after, inputs, Set.of(), Set.of());
+    }
+
     enum Kind {
         DELETE,
         UPDATE,
@@ -63,7 +75,23 @@ record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> input
     }
 
     ItemChange reversed() {
-        return new ItemChange(after, before, Set.of());
+        return new ItemChange(after, before, keyInputs);
+    }
+
+    /** The change of an undo. It has no values for the versions. */
+    ItemChange undoing() {
+        return versions.isEmpty()
+                ? reversed()
+                : new ItemChange(withoutVersions(after), withoutVersions(before), keyInputs, Set.of(), versions);
+    }
+
+    private Item withoutVersions(Item item) {
+        return part(item, Sets.difference(item.attributes().keySet(), versions));
+    }
+
+    /** The versions that the write has to count up by itself. */
+    Stream<String> advanced() {
+        return versions.stream().filter(name -> after.get(name) == null).sorted();
     }
 
     /** Returns the change that takes this one back, given the item that it has really replaced. */
@@ -84,7 +112,7 @@ record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> input
         kept.addAll(table.primaryKey());
         table.definition().key().attributes().forEach(key -> kept.add(key.name()));
         return kind() == Kind.UPDATE
-                ? new ItemChange(part(before, kept), part(after, kept), inputs)
+                ? new ItemChange(part(before, kept), part(after, kept), inputs, keyInputs, versions)
                 : new ItemChange(before, after, Set.of());
     }
 
@@ -95,8 +123,10 @@ record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> input
     }
 
     List<RowLog.Image> images() {
-        Item names =
-                Item.of(inputs.stream().collect(Collectors.toMap(name -> name, name -> AttributeValue.nullValue())));
+        Map<String, AttributeValue> marks = new TreeMap<>();
+        inputs.forEach(name -> marks.put(name, keyInputs.contains(name) ? OF_KEY : AttributeValue.nullValue()));
+        versions.forEach(name -> marks.put(name, OF_VERSION));
+        Item names = Item.of(marks);
         return Stream.of(before, after, names)
                 .map(item -> new RowLog.Image("", Objects.requireNonNullElse(item, Item.EMPTY), item != null))
                 .toList();
@@ -107,8 +137,14 @@ record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> input
                 .map(each -> new ItemChange(
                         item(each.get(0)),
                         item(each.get(1)),
-                        each.get(2).item().attributes().keySet()))
+                        each.get(2).item().attributes().keySet(),
+                        marked(each.get(2), OF_KEY),
+                        marked(each.get(2), OF_VERSION)))
                 .toList();
+    }
+
+    private static Set<String> marked(RowLog.Image names, AttributeValue mark) {
+        return Maps.filterValues(names.item().attributes(), mark::equals).keySet();
     }
 
     private static @Nullable Item item(RowLog.Image image) {

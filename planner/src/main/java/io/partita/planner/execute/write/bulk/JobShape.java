@@ -1,6 +1,7 @@
 package io.partita.planner.execute.write.bulk;
 
 import io.partita.engine.api.digest.Digests;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.planner.execute.write.bulk.JobState.Part;
 import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.catalog.SqlTable;
@@ -10,18 +11,21 @@ import io.partita.planner.model.type.EnumType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the stored values of a job depend on in their table. A new index or a further label of an enum changes none of it. */
 record JobShape(SqlTable table) {
     JobState recordIn(JobState state) {
-        return state.with(Part.SHAPE, names()).with(Part.MEANING, meaning());
+        return state.with(Part.SHAPE, names(table.definition().columns())).with(Part.MEANING, meaning());
     }
 
     boolean fits(JobState state) {
-        return names().equals(state.text(Part.SHAPE))
+        return formerColumns().anyMatch(columns -> names(columns).equals(state.text(Part.SHAPE)))
                 && (isComplete(state)
                         ? meaning().equals(state.text(Part.MEANING))
                         : SchemaKinship.lastRewrite(table.definition())
@@ -48,9 +52,25 @@ record JobShape(SqlTable table) {
         }
     }
 
-    private String names() {
+    /** The present columns, and those before each that may have been added without giving any row a value. */
+    private Stream<List<ColumnDefinition>> formerColumns() {
+        return Stream.iterate(
+                table.definition().columns(),
+                Objects::nonNull,
+                columns -> !columns.isEmpty() && isMerelyDeclared(columns.get(columns.size() - 1))
+                        ? columns.subList(0, columns.size() - 1)
+                        : null);
+    }
+
+    private boolean isMerelyDeclared(ColumnDefinition column) {
+        return column.byDefault() == null
+                && !table.requires(column.name())
+                && !table.rowRules().generated().containsKey(column.name());
+    }
+
+    private String names(List<ColumnDefinition> columns) {
         return digest(table.description().created().getEpochSecond() + " "
-                + table.definition().columns().stream()
+                + columns.stream()
                         .map(column -> column.name() + " " + column.typeName() + " " + table.requires(column.name()))
                         .toList()
                 + new TreeSet<>(table.rowRules().checks().keySet()));

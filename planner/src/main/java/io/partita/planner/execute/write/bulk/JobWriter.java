@@ -87,10 +87,36 @@ public final class JobWriter {
         } else {
             JobState next = described(plan).with(Part.SIGNATURE, signature);
             startAfreshIfForeign(next);
+            warnOfEncryption(plan.writing().write().table());
             takeOver(plan.rate(), next);
-            prepare(plan.writing().write());
+            prepareWithinBudget(plan.writing().write());
         }
         return writeAll(isResumed);
+    }
+
+    private void prepareWithinBudget(WritePlan write) {
+        try {
+            prepare(write);
+        } catch (QueryException failure) {
+            throw failure.code() == QueryErrorCode.BUDGET_EXCEEDED
+                    ? QueryException.of(
+                            failure.code(),
+                            failure.getMessage()
+                                    + ". The job has changed nothing, and needs a budget in which it can list all its changes",
+                            failure)
+                    : failure;
+        }
+    }
+
+    private void warnOfEncryption(SqlTable table) {
+        if (!target.catalog().isOnPartita()
+                && target.catalog().attachments(table.name()).stream().anyMatch(each -> each.contains("KMS"))) {
+            execution.warn(
+                    new Execution.Warning(
+                            Execution.Warning.JOB,
+                            "\"" + table.name() + "\" has an encryption key of KMS, and " + stored.name()
+                                    + " keeps its values under Amazon's own key; drop the job when you no longer need its undo"));
+        }
     }
 
     /** A server opens a job to the users of its table and to its creator, so a name that is used again must not mix their values. */
@@ -344,7 +370,7 @@ public final class JobWriter {
         long end = log.read(
                 position,
                 images -> ItemChange.of(images)
-                        .forEach(change -> changes.put(changes.size(), job.isUndo() ? change.reversed() : change)));
+                        .forEach(change -> changes.put(changes.size(), job.isUndo() ? change.undoing() : change)));
         if (job.isUndo()) {
             stored.conflicts(position, false).forEach(unwritten -> changes.remove(unwritten.place()));
             if (position == job.number(Part.UNFINISHED)) {

@@ -158,6 +158,11 @@ final class QueuedLocks {
             public @Nullable RuntimeException reasonToStop(long waitedNanos) {
                 return waitedNanos < LINGER_NANOS ? null : outer.reasonToStop(waitedNanos);
             }
+
+            @Override
+            public void billed(double readUnits, double writeUnits) {
+                outer.billed(readUnits, writeUnits);
+            }
         }.apply(() -> table.store().lock(request));
     }
 

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.tck.sql.estimates.Client;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** SQL and an application of ElectroDB share a table, through the views that SHOW ENTITIES proposes. */
 @Tag("clients")
 class ElectroDbTest {
-    private static final Path PROJECT = Path.of("target/electrodb");
+    private static final Programs PROGRAMS = new Programs(Path.of("target/electrodb"));
 
     /** The access patterns of the application, in its order. */
     private static final List<String> PATTERNS = """
@@ -33,33 +29,20 @@ class ElectroDbTest {
 
     @Test
     void bothFindTheSameItemsAtTheSameCost() throws Exception {
-        Files.copy(
-                Path.of("src/test/resources/entity/shop.cjs"),
-                Files.createDirectories(PROJECT).resolve("shop.cjs"),
-                StandardCopyOption.REPLACE_EXISTING);
-        run(
-                "npm",
-                "install",
-                "--prefix=.",
-                "--ignore-scripts",
-                "--no-audit",
-                "--no-fund",
-                "--no-update-notifier",
-                "electrodb@3.9.3",
-                "@aws-sdk/client-dynamodb@3.1189.0");
+        PROGRAMS.with("shop.cjs").install("electrodb@3.9.3", "@aws-sdk/client-dynamodb@3.1189.0");
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
                 Client client = new Client("jdbc:partita://" + amazon.address() + "?scanPolicy=reject").script("""
       CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)
       CREATE INDEX gsi1 ON app (gsi1pk STRING PARTITION KEY, gsi1sk STRING SORT KEY)""")) {
             String endpoint = "http://" + amazon.address();
-            run("node", "shop.cjs", endpoint, "fill");
+            PROGRAMS.run("node", "shop.cjs", endpoint, "fill");
             client.script(String.join(
                     "\n",
                     EntityViewsTest.column(client.statement().executeQuery("SHOW ENTITIES FROM app"), "statement")));
             assertThat(counts(client))
-                    .isEqualTo(run("node", "shop.cjs", endpoint, "read"))
+                    .isEqualTo(PROGRAMS.run("node", "shop.cjs", endpoint, "read"))
                     .doesNotContain("0");
-            List<String> costs = run("node", "shop.cjs", endpoint, "costs");
+            List<String> costs = PROGRAMS.run("node", "shop.cjs", endpoint, "costs");
             for (int i = 0; i < PATTERNS.size(); i++) {
                 client.run(PATTERNS.get(i));
                 assertThat(client.consumed().readUnits())
@@ -73,7 +56,7 @@ class ElectroDbTest {
       UPDATE app_product SET category = 'Tools', price = 30 WHERE sku IN ('P2', 'P4')
       DELETE FROM app_product WHERE sku = 'P3'""");
             assertThat(counts(client))
-                    .isEqualTo(run("node", "shop.cjs", endpoint, "read"))
+                    .isEqualTo(PROGRAMS.run("node", "shop.cjs", endpoint, "read"))
                     .containsExactly("1", "2", "101", "21", "26", "0", "2");
         }
     }
@@ -84,16 +67,5 @@ class ElectroDbTest {
             counts.add(String.valueOf(client.run(pattern).size()));
         }
         return counts;
-    }
-
-    private static List<String> run(String... command) throws IOException, InterruptedException {
-        Path errors = PROJECT.resolve("errors.txt");
-        Process process = new ProcessBuilder(command)
-                .directory(PROJECT.toFile())
-                .redirectError(errors.toFile())
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(Files.readString(errors)).isZero();
-        return output.lines().toList();
     }
 }

@@ -120,16 +120,16 @@ class EntityViewsTest {
     }
 
     @Test
-    void proposedViewsMakeTheSameKeysAndCountTheItemsThatTheyHide() throws SQLException {
+    void proposedViewsMakeTheSameKeysAndCountTheItemsThatBreakThem() throws SQLException {
         client.run("UPDATE app SET status = 'LOST' WHERE nr = 11");
         client.run("UPDATE app SET lines = [{'qty': 2}, {'qty': 3}] WHERE nr = 12");
         assertThat(client.run("SHOW ENTITIES FROM app"))
                 .containsExactly("app_order", "app_order_lines", "app_user_profile");
-        assertThat(column(client.statement().executeQuery("SHOW ENTITIES FROM app"), "left_out"))
+        assertThat(column(client.statement().executeQuery("SHOW ENTITIES FROM app"), "breaking_rules"))
                 .containsExactly("1", "0", "0");
         client.script(
                 String.join("\n", column(client.statement().executeQuery("SHOW ENTITIES FROM app"), "statement")));
-        assertThat(client.run("SELECT COUNT(*) FROM app_order")).containsExactly("80");
+        assertThat(client.run("SELECT COUNT(*) FROM app_order")).containsExactly("81");
         assertThat(client.run("SELECT SUM(qty) FROM app_order_lines WHERE buyer = 'U1'"))
                 .containsExactly("5");
         client.run(
@@ -157,9 +157,9 @@ class EntityViewsTest {
         client.script(
                 String.join("\n", column(client.statement().executeQuery("SHOW ENTITIES FROM chat"), "statement")));
         client.run("INSERT INTO chat_meta VALUES ('r2', 'd')");
-        assertThat(client.run("SELECT body FROM chat_meta ORDER BY id")).containsExactly("a", "d");
+        assertThat(client.run("SELECT body FROM chat_meta ORDER BY pk")).containsExactly("a", "d");
         assertThat(client.run("SELECT body FROM chat_item ORDER BY pk")).containsExactly("b", "c");
-        assertThat(client.items("SELECT body FROM chat_meta WHERE id = 'r1'")).isOne();
+        assertThat(client.items("SELECT body FROM chat_meta WHERE pk = 'r1'")).isOne();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.jdbc.ConsumedUnits;
+import io.partita.jdbc.PartitaStatement;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.tck.sql.oracle.Dialect;
@@ -8,6 +10,8 @@ import io.partita.tck.sql.oracle.Oracle;
 import io.partita.tck.sql.store.Answer;
 import io.partita.tck.sql.store.Database;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.LinkedHashMap;
@@ -70,6 +74,43 @@ final class Scenario implements AutoCloseable {
     Answer ask(Block block, String text) throws SQLException {
         isUnchanged = false;
         return Answer.of(connection(block), text, parameters(block));
+    }
+
+    /** Executes a statement to its end or its failure, and returns what it reports. The action runs after the connection is open. */
+    ConsumedUnits consumedBy(Block block, Runnable before) throws SQLException {
+        isUnchanged = false;
+        Connection connection = connection(block);
+        List<Object> parameters = parameters(block);
+        try (Statement statement = parameters.isEmpty() ? connection.createStatement() : prepared(connection, block)) {
+            before.run();
+            try {
+                for (int place = 0;
+                        place < parameters.size() && statement instanceof PreparedStatement prepared;
+                        place++) {
+                    prepared.setObject(place + 1, parameters.get(place));
+                }
+                if (statement instanceof PreparedStatement prepared
+                        ? prepared.execute()
+                        : statement.execute(block.statement())) {
+                    ResultSet rows = statement.getResultSet();
+                    while (rows.next()) {
+                        rows.getObject(1);
+                    }
+                }
+            } catch (SQLException refusal) {
+                // A statement that fails has a bill too.
+            }
+            return statement.unwrap(PartitaStatement.class).consumed();
+        }
+    }
+
+    /** A text that cannot be prepared fails again when it is executed. */
+    private static Statement prepared(Connection connection, Block block) throws SQLException {
+        try {
+            return connection.prepareStatement(block.statement());
+        } catch (SQLException refusal) {
+            return connection.createStatement();
+        }
     }
 
     Database database() {

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +90,13 @@ public record Answer(
                 Optional.empty(),
                 warnings,
                 Optional.ofNullable(ours.plan()),
-                Optional.of(ours.consumed()));
+                Optional.of(tellsPlanApart() ? ours.consumedByPlan() : ours.consumed()));
+    }
+
+    /** The driver of a release reports only the units of the plan. */
+    private static boolean tellsPlanApart() {
+        return Stream.of(PartitaStatement.class.getMethods())
+                .anyMatch(method -> method.getName().equals("consumedByPlan"));
     }
 
     private static Answer refused(SQLException error) {

@@ -38,7 +38,10 @@ export async function entities(table, mayCreate, open) {
           mayCreate && button(`Create ${row.view_name}`, create, "small"),
         ),
         Number(row.left_out) > 0 &&
-          message("warning", `The view hides ${counted(Number(row.left_out), "item")} whose keys are made otherwise.`),
+          message("warning", `The view hides ${counted(Number(row.left_out), "item")} whose keys have other labels.`),
+        ...String(row.notes)
+          .split("\n")
+          .map((note) => el("span", "faint", note)),
         text,
       );
     }),

@@ -1,4 +1,4 @@
-package io.partita.planner.model.column;
+package io.partita.planner.model.form;
 
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Condition.HasType;
@@ -35,6 +35,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a time in the form of the one that it replaces: seconds or milliseconds since 1970, or text with an offset. */
 public final class TimeForm {
@@ -42,10 +43,13 @@ public final class TimeForm {
 
     /** The groups are the separator, the fraction, the offset and the region. */
     private static final Pattern INSTANT = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:\\d\\d)(?:\\[(.+)])?");
+            "\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:?\\d\\d)(?:\\[(.+)])?");
 
-    /** The lengths of a timestamp with an offset such as -07:00, without seconds or with a fraction of 0, 3, 6, 7 or 9 digits. */
-    private static final List<Operand> LENGTHS_WITH_OFFSET = Stream.of(22, 25, 29, 32, 33, 35)
+    private static final Pattern LOCAL =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?");
+
+    /** The lengths of a timestamp with an offset such as -07:00 or -0700, without seconds or with a fraction of 0, 3, 6, 7 or 9 digits. */
+    private static final List<Operand> LENGTHS_WITH_OFFSET = Stream.of(22, 25, 28, 29, 31, 32, 33, 34, 35)
             .map(length -> Operand.of(AttributeValue.of(length)))
             .toList();
 
@@ -56,6 +60,12 @@ public final class TimeForm {
 
     private static final String MICROSECONDS = "0000-01-01T00:00:00.000000";
     private static final int MINUTE = "0000-01-01T00:00".length();
+
+    /** The seconds of the years 2001 and 2100. Only a number between them is taken for a time without being told. */
+    private static final long FIRST_LIKELY = 1_000_000_000L;
+
+    private static final long LAST_LIKELY = 4_102_444_800L;
+    private static final long EXAMPLE_SECONDS = 1_577_836_800L;
 
     private TimeForm() {}
 
@@ -71,7 +81,7 @@ public final class TimeForm {
     }
 
     /** Whether text without a type is evidently meant to take the form of the stored value. */
-    static boolean isEvident(StringValue time, AttributeValue stored) {
+    public static boolean isEvident(StringValue time, AttributeValue stored) {
         return stored instanceof NumberValue number
                 ? number.value().compareTo(LEAST_EVIDENT) >= 0
                 : Moments.of(time) instanceof LocalDateTime;
@@ -87,6 +97,7 @@ public final class TimeForm {
                         : new Condition.Contains(path, Operand.of(AttributeValue.of("Z"))),
                 new Condition.Contains(path, Operand.of(AttributeValue.of("]"))),
                 new Condition.In(length, LENGTHS_WITH_OFFSET),
+                new Condition.Contains(path, Operand.of(AttributeValue.of("+"))),
                 new Condition.In(path, respellings(time.value())));
     }
 
@@ -125,8 +136,54 @@ public final class TimeForm {
         return time;
     }
 
+    /** The first moment of the year 2020 in the form of a stored time; null for any other value. */
+    static @Nullable AttributeValue exampleOf(AttributeValue value) {
+        if (value instanceof NumberValue number) {
+            long seconds = number.value()
+                    .movePointLeft(Moments.isMilliseconds(number.value()) ? 3 : 0)
+                    .longValue();
+            return number.value().precision() - number.value().scale() > 13
+                            || seconds < FIRST_LIKELY
+                            || seconds > LAST_LIKELY
+                    ? null
+                    : AttributeValue.of(EXAMPLE_SECONDS * (Moments.isMilliseconds(number.value()) ? 1_000 : 1));
+        }
+        if (!(value instanceof StringValue text) || !text.value().startsWith("-", 4)) {
+            return null;
+        }
+        Matcher instant = INSTANT.matcher(text.value());
+        Matcher form = instant.matches() ? instant : LOCAL.matcher(text.value());
+        if (!form.matches()) {
+            return null;
+        }
+        return AttributeValue.of("2020-01-01" + form.group(1) + "00:00:00"
+                + (form.group(2) == null ? "" : "." + "0".repeat(form.group(2).length()))
+                + (instant.matches() ? text.value().substring(instant.start(3)) : ""));
+    }
+
+    /**
+     * A new time in the form of an example.
+     *
+     * @param cuts whether it loses the digits of a second that the example lacks
+     */
+    static AttributeValue likeExample(
+            StringValue time, AttributeValue example, boolean cuts, String name, Arguments arguments) {
+        Instant instant = instant(time, example, arguments);
+        if (!(example instanceof StringValue text)) {
+            return number(instant, ((NumberValue) example).value(), name);
+        }
+        Matcher zoned = INSTANT.matcher(text.value());
+        Matcher form = zoned.matches() ? zoned : LOCAL.matcher(text.value());
+        if (!form.matches()) {
+            return time;
+        }
+        int unit = (int) Math.pow(10, 9 - digits(form));
+        Instant kept = cuts ? instant.minusNanos(instant.get(ChronoField.NANO_OF_SECOND) % unit) : instant;
+        return zoned.matches() ? text(kept, zoned) : AttributeValue.of(local(kept.atZone(arguments.timeZone()), form));
+    }
+
     /** Returns an instant as a local time if it replaces one, because the application may be unable to read a zone. */
-    static StringValue ofKind(StringValue time, AttributeValue stored, Arguments arguments) {
+    public static StringValue ofKind(StringValue time, AttributeValue stored, Arguments arguments) {
         return stored instanceof StringValue text
                         && isTime(text)
                         && Moments.of(text) instanceof LocalDateTime
@@ -136,7 +193,7 @@ public final class TimeForm {
     }
 
     /** The condition under which {@link #ofKind} may change an instant. */
-    static Condition isLocal(Path path) {
+    public static Condition isLocal(Path path) {
         return new Condition.And(List.of(
                 new Condition.Contains(path, Operand.of(AttributeValue.of(":"))),
                 new Condition.Not(new Condition.Contains(path, Operand.of(AttributeValue.of("Z"))))));
@@ -170,21 +227,28 @@ public final class TimeForm {
     }
 
     private static AttributeValue text(Instant instant, Matcher form) {
-        int digits = form.group(2) == null ? 0 : form.group(2).length();
         ZonedDateTime there = instant.atZone(zone(form));
-        String local = new DateTimeFormatterBuilder()
+        return AttributeValue.of(local(there, form)
+                + (form.group(4) == null ? form.group(3) : there.getOffset() + "[" + form.group(4) + "]"));
+    }
+
+    private static String local(ZonedDateTime time, Matcher form) {
+        int digits = digits(form);
+        return new DateTimeFormatterBuilder()
                 .appendPattern("uuuu-MM-dd")
                 .appendLiteral(form.group(1))
                 .appendPattern("HH:mm:ss")
                 .appendFraction(
                         ChronoField.NANO_OF_SECOND,
-                        instant.get(ChronoField.NANO_OF_SECOND) == 0 || digits > 0 ? digits : 3,
+                        time.get(ChronoField.NANO_OF_SECOND) == 0 || digits > 0 ? digits : 3,
                         9,
                         true)
                 .toFormatter(Locale.ROOT)
-                .format(there);
-        return AttributeValue.of(
-                local + (form.group(4) == null ? form.group(3) : there.getOffset() + "[" + form.group(4) + "]"));
+                .format(time);
+    }
+
+    private static int digits(Matcher form) {
+        return form.group(2) == null ? 0 : form.group(2).length();
     }
 
     private static ZoneId zone(Matcher form) {

@@ -1,0 +1,36 @@
+package io.partita.engine.remote.client;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.request.Page;
+import java.util.List;
+import java.util.Objects;
+import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
+import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
+
+/** Tells the caller of each request what the endpoint has charged for it. */
+final class Bills {
+    private Bills() {}
+
+    static <T> T of(T answer, CallEffect effect) {
+        if (answer instanceof Page page) {
+            CallLimit.current()
+                    .billed(page.consumed().readUnits(), page.consumed().writeUnits());
+        } else if (answer instanceof DynamoDbResponse response) {
+            Object consumed =
+                    response.getValueForField("ConsumedCapacity", Object.class).orElse(List.of());
+            for (Object each : consumed instanceof List<?> tables ? tables : List.of(consumed)) {
+                bill((ConsumedCapacity) each, response instanceof DeleteItemResponse ? CallEffect.WRITE : effect);
+            }
+        }
+        return answer;
+    }
+
+    /** A transaction that had been done before is only read. */
+    private static void bill(ConsumedCapacity capacity, CallEffect effect) {
+        double units = Objects.requireNonNullElse(capacity.capacityUnits(), 0.0);
+        boolean isRead = effect == CallEffect.READ
+                || (capacity.readCapacityUnits() != null && capacity.writeCapacityUnits() == null);
+        CallLimit.current().billed(isRead ? units : 0, isRead ? 0 : units);
+    }
+}

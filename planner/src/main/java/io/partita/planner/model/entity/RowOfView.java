@@ -1,0 +1,57 @@
+package io.partita.planner.model.entity;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.form.ExampleForm;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a map of the columns of an entity view into the attributes that a write carries, in their stored forms.
+ *
+ * @param attributes by the names of the columns that take a value; null if the view shows all attributes
+ */
+public record RowOfView(EntityRules rules, @Nullable Map<String, String> attributes) implements ScalarFunction {
+    @Override
+    public String symbol() {
+        return "row_of_view";
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue given = operands.get(0).evaluate(row, arguments);
+        if (!(given instanceof AttributeValue.MapValue columns)) {
+            return given;
+        }
+        Map<String, AttributeValue> item = new LinkedHashMap<>();
+        columns.entries().forEach((column, value) -> {
+            String attribute = attributes == null ? column : attributes.get(column);
+            if (attribute == null) {
+                throw new QueryException(
+                        QueryErrorCode.UNKNOWN_COLUMN,
+                        "the view " + rules.view() + " has no column " + column + " that takes a value; it has "
+                                + String.join(", ", attributes.keySet()));
+            }
+            AttributeValue example = rules.examples().get(attribute);
+            item.put(
+                    attribute,
+                    example == null
+                            ? value
+                            : ExampleForm.ofRule(attribute, example, new Scalar.Constant(value))
+                                    .evaluate(row, arguments));
+        });
+        return AttributeValue.of(item);
+    }
+}

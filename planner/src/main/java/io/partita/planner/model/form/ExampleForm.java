@@ -1,0 +1,96 @@
+package io.partita.planner.model.form;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.ValueJson;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a time or a document the form of an example, which a rule of a view states or a sample shows. Other values stay as they are.
+ *
+ * @param name of the attribute, for messages
+ */
+public record ExampleForm(String name, AttributeValue example, Effect effect) implements ScalarFunction {
+    /** What happens to a value in another form. */
+    public enum Effect {
+        /** It takes the form, and loses the digits of a second that the example lacks. */
+        EXACT,
+        CONVERTS,
+        /** It stays, with the warning that edition 3 would convert it. */
+        WARNS
+    }
+
+    public static Scalar ofRule(String name, AttributeValue example, Scalar value) {
+        return new ExampleForm(name, example, Effect.EXACT).of(value);
+    }
+
+    public Scalar of(Scalar value) {
+        return new Scalar.Call(this, List.of(value));
+    }
+
+    /** Whether a value is a timestamp, a number that is evidently a time, or JSON text. */
+    public static boolean isExample(AttributeValue value) {
+        return formOf(value) != null;
+    }
+
+    /** An example that stands for all values in the form of this one, apart from the digits of a second; null if it has no such form. */
+    public static @Nullable AttributeValue formOf(AttributeValue value) {
+        if (value instanceof StringValue text && isJson(text)) {
+            return AttributeValue.of("{}");
+        }
+        return TimeForm.exampleOf(value);
+    }
+
+    public static boolean isJson(@Nullable AttributeValue value) {
+        if (!(value instanceof StringValue text)) {
+            return false;
+        }
+        String json = text.value().strip();
+        return (json.startsWith("{") && json.endsWith("}")) || (json.startsWith("[") && json.endsWith("]"));
+    }
+
+    @Override
+    public String symbol() {
+        return "stored_as";
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        AttributeValue formed = value == null ? null : formed(value, arguments);
+        if (effect != Effect.WARNS) {
+            return formed;
+        } else if (!Objects.equals(formed, value) && arguments.execution() != null) {
+            arguments
+                    .execution()
+                    .warn(Execution.Warning.beforeEdition3("\"" + name
+                            + "\" keeps the form that the application stores, as in " + ScalarText.of(example)));
+        }
+        return value;
+    }
+
+    private AttributeValue formed(AttributeValue value, Arguments arguments) {
+        if (isJson(example)) {
+            return value.type() == AttributeType.M || value.type() == AttributeType.L
+                    ? AttributeValue.of(ValueJson.of(value))
+                    : value;
+        }
+        return value instanceof StringValue time && TimeForm.isTime(time)
+                ? TimeForm.likeExample(time, example, effect == Effect.EXACT, name, arguments)
+                : value;
+    }
+}

@@ -1,0 +1,84 @@
+package io.partita.tck.sql.entity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.sql.estimates.Client;
+import java.sql.SQLException;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every way of writing gives a time or JSON the form that the application stores. */
+class StoredFormsTest {
+    private final String database = "jdbc:partita:mem:" + UUID.randomUUID() + "?scanPolicy=allow&timeZone=UTC";
+
+    private Client with(String stored, int edition) throws SQLException {
+        return new Client(database + "&edition=" + edition)
+                .script("CREATE TABLE t (id STRING PARTITION KEY)\nINSERT INTO t VALUE {'id': 'old', 'v': " + stored
+                        + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    '2026-03-01T10:00:00.123456+0000' | 2026-03-02T10:00:00.500000+0000
+    '2026-03-01T10:00:00+0200' | 2026-03-02T12:00:00.500+0200
+    '2026-03-01 10:00:00.000000+00:00' | 2026-03-02 10:00:00.500000+00:00
+    '2026-03-01T10:00:00.000Z' | 2026-03-02T10:00:00.500Z
+    1772359200 | 1772445600
+    1772359200000 | 1772445600500
+    """)
+    void aTimeTakesTheFormOfItsAttribute(String stored, String expected) throws SQLException {
+        try (Client client = with(stored, 3)) {
+            client.script("""
+      INSERT INTO t (id, v) VALUES ('values', @)
+      INSERT INTO t (id, v) SELECT 'query', @
+      INSERT INTO t VALUE {'id': 'item', 'v': @}
+      MERGE INTO t USING (VALUES ('merge')) s (id) ON t.id = s.id WHEN NOT MATCHED THEN INSERT (id, v) VALUES (s.id, @)
+      UPDATE t SET v = @ WHERE id = 'old'""".replace("@", "TIMESTAMP '2026-03-02 10:00:00.5'"));
+            assertThat(client.run("SELECT v FROM t")).hasSize(5).containsOnly(expected);
+        }
+    }
+
+    @Test
+    void anOlderEditionKeepsTheFormOfAReplacedTimeAndWarnsOfANewOne() throws SQLException {
+        try (Client client = with("'2026-03-01T10:00:00.123456+0000'", 2)) {
+            client.run("UPDATE t SET v = v + INTERVAL '1' DAY");
+            assertThat(client.run("SELECT v FROM t")).containsExactly("2026-03-02T10:00:00.123456+0000");
+            assertThat(Proposals.warnings(client, "INSERT INTO t (id, v) VALUES ('new', NOW())"))
+                    .contains("01P60", "+0000");
+        }
+    }
+
+    @Test
+    void aKeyWithPynamoDbsOffsetIsFoundByItsTime() throws SQLException {
+        try (Client client = new Client(database + "&edition=3").script("""
+    CREATE TABLE readings (dev STRING PARTITION KEY, "at" STRING SORT KEY)
+    INSERT INTO readings VALUES ('d', '2026-03-01T10:00:00.000000+0000')
+    INSERT INTO readings VALUES ('d', TIMESTAMP '2026-03-01 11:00:00')""")) {
+            assertThat(
+                            client.statement()
+                                    .executeUpdate(
+                                            "DELETE FROM readings WHERE dev = 'd' AND \"at\" = TIMESTAMP '2026-03-01 10:00:00'"))
+                    .isOne();
+            assertThat(client.run("SELECT \"at\" FROM readings")).containsExactly("2026-03-01T11:00:00.000000+0000");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sql, 1", "sql, 3", "postgresql, 2", "postgresql, 3"})
+    void arrowsReadJsonTextAndAnEditKeepsItText(String dialect, int edition) throws SQLException {
+        try (Client setUp = with("'{\"unit\": \"C\", \"at\": [1]}'", 1);
+                Client client = new Client(database + "&dialect=" + dialect + "&edition=" + edition)) {
+            assertThat(client.statement().executeUpdate("DELETE FROM t WHERE v ->> 'unit' IS NULL"))
+                    .isZero();
+            assertThat(client.run("SELECT a.v -> 'at' ->> 0 FROM t a JOIN t b ON a.v ->> 'unit' = b.v ->> 'unit'"))
+                    .containsExactly("1");
+            String warnings = Proposals.warnings(client, "UPDATE t SET v = jsonb_set(v::jsonb, '{unit}', '\"F\"')");
+            assertThat(setUp.run("SELECT TYPEOF(v) FROM t")).containsExactly(edition == 3 ? "S" : "M");
+            assertThat(warnings.contains("01P60")).isEqualTo(edition < 3);
+            client.run("UPDATE t SET v = v::jsonb");
+            assertThat(setUp.run("SELECT v.unit FROM t")).containsExactly("F");
+        }
+    }
+}
