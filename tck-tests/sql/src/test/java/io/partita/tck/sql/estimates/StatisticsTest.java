@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.engine.remote.doctored.Answer;
+import io.partita.jdbc.PartitaStatement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -72,7 +73,11 @@ class StatisticsTest {
             assertThat(client.items("ANALYZE")).isZero();
             assertThat(client.statement().getWarnings().getMessage()).contains("ANALYZE skips", "scanLimitUnits");
             limited.run("ANALYZE");
-            assertThat(limited.consumed().readUnits()).isBetween(0.5, 2.0);
+            assertThat(limited.statement()
+                            .unwrap(PartitaStatement.class)
+                            .consumedByPlan()
+                            .readUnits())
+                    .isBetween(0.5, 2.0);
             assertThat(client.items("ANALYZE busy")).isEqualTo(2);
             client.run("ALTER TABLE calm SET (scan = 'allow')");
             assertThat(client.items("ANALYZE")).isEqualTo(3);
