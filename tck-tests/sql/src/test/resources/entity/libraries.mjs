@@ -102,7 +102,7 @@ function ofDynamoose() {
     ofBuyer: (buyer) => orders.query("pk").eq(buyer).exec(),
     paid: () => orders.query("gsi1pk").eq("S#PAID").using("gsi1").exec(),
     save: (version) =>
-      orders.update({ pk: "u1", sk: "ORDER_1" }, { version: version + 1 }, { condition: new dynamoose.Condition("version").eq(version) }),
+      orders.update({ pk: "u1", sk: "ORDER_1" }, { version: version + 1, status: "PAID", buyer: "u1" }, { condition: new dynamoose.Condition("version").eq(version) }),
   };
 }
 
