@@ -47,9 +47,11 @@ public final class EndpointBill {
         });
     }
 
-    /** A connection looks for expired locks once in a minute, whatever its statements do. */
+    /** A connection looks for expired locks once in a minute, whatever its statements do. It reads whole items. */
     private static boolean isSweep(Request request) {
-        return request.operation().equals("Scan") && request.body().contains(SystemTable.ROW_LOCKS.tableName());
+        return request.operation().equals("Scan")
+                && request.body().contains(SystemTable.ROW_LOCKS.tableName())
+                && !request.body().matches("(?s).*\"(Select|ProjectionExpression)\".*");
     }
 
     private synchronized void countSchemaRead(Request request) {
