@@ -10,6 +10,7 @@ import io.partita.pgwire.signin.Entrance;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,20 @@ class CostRulesTest {
             assertThat(run(second, SCAN, "SELECT (" + SCAN + ")", "SELECT 1")).isEqualTo("!53400 !53400 1");
             now.addAndGet(Duration.ofHours(3).toNanos());
             assertThat(run(second, SCAN)).isEqualTo("30");
+        }
+    }
+
+    @Test
+    void theBudgetOfWritesNamesItsOwnSetting() throws Exception {
+        try (Connection bound = connect(
+                        listen(
+                                ports.gateway(Map.of("maxWriteUnits", "1", "atomicStatements", "false"), false),
+                                false,
+                                0),
+                        "");
+                Statement statement = bound.createStatement()) {
+            assertThatThrownBy(() -> statement.execute("DELETE FROM sales"))
+                    .hasMessageContaining("property maxWriteUnits=N");
         }
     }
 

@@ -102,6 +102,7 @@ class SqlErrorsTest {
                     MORE_THAN_ONE_ROW,
                     SCAN_REFUSED,
                     BUDGET_EXCEEDED,
+                    WRITE_BUDGET_EXCEEDED,
                     MEMORY_EXCEEDED,
                     SPILL_EXCEEDED,
                     SPILL_FAILED,

@@ -77,13 +77,16 @@ public final class CostRules {
     public void advise(SQLException failure, ErrorResponse response) {
         boolean isScan = QueryErrorCode.SCAN_REFUSED.sqlState().equals(failure.getSQLState());
         boolean isOverBudget = QueryErrorCode.BUDGET_EXCEEDED.sqlState().equals(failure.getSQLState());
-        if (isScan || (isOverBudget && !String.valueOf(failure.getMessage()).contains("maxWriteUnits"))) {
+        if (isScan || isOverBudget) {
             response.replaceCure(
                     ScanRefusal.CURE,
                     "Filter by a key or an index; EXPLAIN shows what would help. "
                             + cure(
                                     isScan ? ConnectionProperty.SCAN_LIMIT_UNITS : ConnectionProperty.MAX_READ_UNITS,
                                     "N"));
+        } else if (QueryErrorCode.WRITE_BUDGET_EXCEEDED.sqlState().equals(failure.getSQLState())) {
+            response.replaceCure(
+                    ScanRefusal.CURE, "Narrow the condition. " + cure(ConnectionProperty.MAX_WRITE_UNITS, "N"));
         }
     }
 

@@ -34,7 +34,7 @@ public abstract class CallLimit {
 
     /** A limit that stops no call, for what has to be tidied up after a cancellation. Its calls are billed to the current one. */
     public static CallLimit none() {
-        CallLimit payer = current();
+        CallLimit payer = current().payer();
         return new CallLimit() {
             @Override
             public @Nullable RuntimeException reasonToStop(long waitedNanos) {
@@ -44,6 +44,11 @@ public abstract class CallLimit {
             @Override
             public void billed(double readUnits, double writeUnits) {
                 payer.billed(readUnits, writeUnits);
+            }
+
+            @Override
+            public CallLimit payer() {
+                return payer;
             }
         };
     }
@@ -65,6 +70,11 @@ public abstract class CallLimit {
 
     /** A store at an endpoint calls this with the capacity of each request, also of those that it makes for its own ends. Any thread may. */
     public void billed(double readUnits, double writeUnits) {}
+
+    /** The limit whose budget pays for the calls under this one. */
+    public CallLimit payer() {
+        return this;
+    }
 
     /** Makes calls in this thread under this limit, which replaces the current one meanwhile. */
     public final <T extends @Nullable Object, E extends Exception> T apply(Calls<T, E> calls) throws E {

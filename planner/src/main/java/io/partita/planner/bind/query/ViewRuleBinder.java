@@ -11,6 +11,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.expression.WrittenForms;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.model.catalog.SqlTable;
@@ -78,9 +79,11 @@ final class ViewRuleBinder {
                             clause.position());
         }
         clause.rules().forEach(this::add);
+        WrittenForms forms = new WrittenForms(expressions.binding(), table, examples);
         defaults.replaceAll((attribute, value) ->
-                examples.containsKey(attribute) ? inStoredForm(attribute, value) : asSampled(attribute, value));
-        stamps.replaceAll(this::inStoredForm);
+                forms.ofRule(attribute, value, expressions.types().of(value), false));
+        stamps.replaceAll((attribute, value) ->
+                forms.ofRule(attribute, value, expressions.types().of(value), true));
         EntityRules rules = new EntityRules(
                 view.name(),
                 view.query().conjuncts(),
@@ -107,23 +110,6 @@ final class ViewRuleBinder {
             }
         }
         return rules;
-    }
-
-    private Scalar inStoredForm(String attribute, Scalar value) {
-        return examples.containsKey(attribute) ? ExampleForm.ofRule(attribute, examples.get(attribute), value) : value;
-    }
-
-    private Scalar asSampled(String attribute, Scalar value) {
-        AttributeValue example = expressions.types().of(value).isTimestamp()
-                ? expressions
-                        .binding()
-                        .catalog()
-                        .samples()
-                        .forms(table)
-                        .examples()
-                        .get(attribute)
-                : null;
-        return example == null ? value : ExampleForm.ofRule(attribute, example, value);
     }
 
     private void add(ViewRules.Rule rule) {

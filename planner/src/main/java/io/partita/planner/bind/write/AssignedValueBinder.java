@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.WrittenForms;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.StoredForm;

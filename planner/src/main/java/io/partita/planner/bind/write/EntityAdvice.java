@@ -15,7 +15,9 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.session.Execution;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class EntityAdvice {
     private final SqlTable table;
     private final Entity entity;
     private final List<Item> members;
+    private final IdentityHashMap<Item, Map<String, AttributeValue>> expected = new IdentityHashMap<>();
 
     public EntityAdvice(Binding binding, SqlTable table) {
         this.binding = binding;
@@ -76,10 +79,14 @@ public final class EntityAdvice {
 
     /** Returns null if the item follows the rule, or if the rule cannot be computed for it. */
     private @Nullable AttributeValue expected(Item item, String key) {
+        return expected.computeIfAbsent(item, this::expected).get(key);
+    }
+
+    private Map<String, AttributeValue> expected(Item item) {
         try {
-            return entity.expected(item, Arguments.planning()).get(key);
+            return entity.expected(item, Arguments.planning());
         } catch (QueryException ofItsValues) {
-            return null;
+            return Map.of();
         }
     }
 

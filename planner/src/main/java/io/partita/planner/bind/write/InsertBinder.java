@@ -22,6 +22,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.WrittenForms;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
@@ -54,6 +55,7 @@ import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -305,12 +307,30 @@ public final class InsertBinder {
 
     private Scalar rowOfView(Expression value) {
         Entity entity = table.entity();
-        if (target.scope().view() == null) {
-            return new Scalar.Call(new RowOfView(entity.rules(), null), List.of(item(value)));
-        }
+        Map<String, String> attributes = target.scope().view() == null ? null : entity.assignable();
         return new Scalar.Call(
-                new RowOfView(entity.rules(), entity.assignable()),
-                List.of(value instanceof MapLiteral ? values.bindValue(value) : item(value)));
+                new RowOfView(entity.rules().view(), attributes, forms.ofWholeItem()),
+                List.of(
+                        attributes != null && value instanceof MapLiteral map
+                                ? columnsOfView(map, attributes)
+                                : item(value)));
+    }
+
+    private Scalar columnsOfView(MapLiteral map, Map<String, String> attributes) {
+        checkOnce(map.entries().stream()
+                .map(entry -> new InsertedColumn(entry.name(), entry.position()))
+                .toList());
+        List<Scalar> operands = new ArrayList<>();
+        map.entries().forEach(entry -> {
+            Scalar value = values.bindValue(entry.value());
+            operands.add(new Scalar.Constant(AttributeValue.of(entry.name())));
+            operands.add(forms.of(
+                    attributes.getOrDefault(entry.name(), entry.name()),
+                    value,
+                    values.types().of(value),
+                    false));
+        });
+        return new Scalar.Call(ScalarFunctions.MAP, operands);
     }
 
     private Scalar item(Expression value) {

@@ -12,6 +12,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.MatchedTypes;
+import io.partita.planner.bind.expression.WrittenForms;
 import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.query.SelectListBinder;

@@ -404,7 +404,7 @@ public final class TableSamples {
 
     private void refreshIfOld(SqlTable table, Slot slot, Sample known) {
         if (clock.millis() - known.takenAt() >= PARTIAL_MILLIS && slot.isRefreshing.compareAndSet(false, true)) {
-            CallLimit cause = Meter.current().inBackground();
+            CallLimit cause = CallLimit.none();
             background.execute(() -> {
                 try {
                     Sample unused = cause.apply(() -> take(table, slot, known.limit()));

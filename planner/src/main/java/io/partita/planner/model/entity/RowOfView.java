@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attributes by the names of the columns that take a value; null if the view shows all attributes
  */
-public record RowOfView(EntityRules rules, @Nullable Map<String, String> attributes) implements ScalarFunction {
+public record RowOfView(String view, @Nullable Map<String, String> attributes, Map<String, ExampleForm> forms)
+        implements ScalarFunction {
     @Override
     public String symbol() {
         return "row_of_view";
@@ -41,16 +42,13 @@ public record RowOfView(EntityRules rules, @Nullable Map<String, String> attribu
             if (attribute == null) {
                 throw new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,
-                        "the view " + rules.view() + " has no column " + column + " that takes a value; it has "
+                        "the view " + view + " has no column " + column + " that takes a value; it has "
                                 + String.join(", ", attributes.keySet()));
             }
-            AttributeValue example = rules.examples().get(attribute);
+            ExampleForm form = forms.get(attribute);
             item.put(
                     attribute,
-                    example == null
-                            ? value
-                            : ExampleForm.ofRule(attribute, example, new Scalar.Constant(value))
-                                    .evaluate(row, arguments));
+                    form == null ? value : form.of(new Scalar.Constant(value)).evaluate(row, arguments));
         });
         return AttributeValue.of(item);
     }

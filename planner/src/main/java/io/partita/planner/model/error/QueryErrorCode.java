@@ -60,6 +60,8 @@ public enum QueryErrorCode {
     SCAN_REFUSED("54P01"),
     /** The statement would pass its budget of read units. */
     BUDGET_EXCEEDED("54P02"),
+    /** The statement has spent its budget of write units. */
+    WRITE_BUDGET_EXCEEDED("54P06"),
     /** Rows in memory would pass the bound. */
     MEMORY_EXCEEDED("54P03"),
     /** Temporary files would pass their bound. */

@@ -29,10 +29,6 @@ public record ExampleForm(String name, AttributeValue example, Effect effect) im
         WARNS
     }
 
-    public static Scalar ofRule(String name, AttributeValue example, Scalar value) {
-        return new ExampleForm(name, example, Effect.EXACT).of(value);
-    }
-
     public Scalar of(Scalar value) {
         return new Scalar.Call(this, List.of(value));
     }

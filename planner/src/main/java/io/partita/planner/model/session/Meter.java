@@ -39,36 +39,9 @@ public final class Meter {
 
     /** That of the statement of this thread. Outside of a statement it has no budget, and nobody reads it. */
     public static Meter current() {
-        CallLimit limit = CallLimit.current();
-        if (limit instanceof Execution execution) {
-            return execution.meter();
-        }
-        return limit instanceof Background background
-                ? background.meter
+        return CallLimit.current().payer() instanceof Execution execution
+                ? execution.meter()
                 : new Meter(SessionOptions.DEFAULT, () -> Consumed.NOTHING, null);
-    }
-
-    /** A limit for work that outlasts the statement. It is never stopped, but counts here. */
-    public CallLimit inBackground() {
-        return new Background(this);
-    }
-
-    private static final class Background extends CallLimit {
-        private final Meter meter;
-
-        Background(Meter meter) {
-            this.meter = meter;
-        }
-
-        @Override
-        public @Nullable RuntimeException reasonToStop(long waitedNanos) {
-            return null;
-        }
-
-        @Override
-        public void billed(double readUnits, double writeUnits) {
-            meter.bill(readUnits, writeUnits);
-        }
     }
 
     void bill(double read, double written) {
@@ -178,14 +151,14 @@ public final class Meter {
      * How many of the next writes may be sent together, so that only the last one can pass the budget. A write that waits in a transaction counts one unit.
      *
      * @param mostOfOne the units that one write can cost
-     * @throws QueryException BUDGET_EXCEEDED if the budget is spent
+     * @throws QueryException WRITE_BUDGET_EXCEEDED
      */
     public synchronized int admitWrites(int wanted, double mostOfOne) {
         long budget = options.work().maxWriteUnits();
         double spent = Math.max((double) writes, writeUnits());
         if (spent >= budget) {
             throw new QueryException(
-                    QueryErrorCode.BUDGET_EXCEEDED,
+                    QueryErrorCode.WRITE_BUDGET_EXCEEDED,
                     String.format(
                             Locale.ROOT,
                             "the statement stopped at %.0f write units, and its budget is %d; DRY_RUN foretells the units, and maxWriteUnits allows more",

@@ -4,15 +4,27 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.request.Page;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
+import software.amazon.awssdk.services.dynamodb.model.PutItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse;
+import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 
 /** Tells the caller of each request what the endpoint has charged for it. */
 final class Bills {
+    private static final Set<Class<?>> WRITES = Set.of(
+            PutItemResponse.class,
+            UpdateItemResponse.class,
+            DeleteItemResponse.class,
+            BatchWriteItemResponse.class,
+            TransactWriteItemsResponse.class);
+
     private Bills() {}
 
-    static <T> T of(T answer, CallEffect effect) {
+    static <T> T of(T answer) {
         if (answer instanceof Page page) {
             CallLimit.current()
                     .billed(page.consumed().readUnits(), page.consumed().writeUnits());
@@ -20,17 +32,16 @@ final class Bills {
             Object consumed =
                     response.getValueForField("ConsumedCapacity", Object.class).orElse(List.of());
             for (Object each : consumed instanceof List<?> tables ? tables : List.of(consumed)) {
-                bill((ConsumedCapacity) each, response instanceof DeleteItemResponse ? CallEffect.WRITE : effect);
+                bill((ConsumedCapacity) each, WRITES.contains(response.getClass()));
             }
         }
         return answer;
     }
 
     /** A transaction that had been done before is only read. */
-    private static void bill(ConsumedCapacity capacity, CallEffect effect) {
+    private static void bill(ConsumedCapacity capacity, boolean isWrite) {
         double units = Objects.requireNonNullElse(capacity.capacityUnits(), 0.0);
-        boolean isRead = effect == CallEffect.READ
-                || (capacity.readCapacityUnits() != null && capacity.writeCapacityUnits() == null);
+        boolean isRead = !isWrite || (capacity.readCapacityUnits() != null && capacity.writeCapacityUnits() == null);
         CallLimit.current().billed(isRead ? units : 0, isRead ? 0 : units);
     }
 }

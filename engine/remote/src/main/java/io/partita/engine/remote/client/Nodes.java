@@ -101,10 +101,8 @@ public final class Nodes implements AutoCloseable {
      *     not answered it; UNAVAILABLE if no node was reached, this is closed, or the {@link CallLimit} ends the call
      */
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
-        return Bills.of(
-                new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
-                        .make(node -> call.apply(node.client())),
-                effect);
+        return Bills.of(new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
+                .make(node -> call.apply(node.client())));
     }
 
     /**
@@ -124,7 +122,7 @@ public final class Nodes implements AutoCloseable {
                     : node.direct().call(operation, request, Objects.requireNonNull(Attempt.current()));
             return compact == null ? bySdk.apply(node.client()) : compact;
         });
-        return Bills.of(answer, effect);
+        return Bills.of(answer);
     }
 
     /** A number that rises whenever an answer names another version of the catalog, or 0. */

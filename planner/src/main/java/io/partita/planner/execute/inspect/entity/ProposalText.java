@@ -2,6 +2,7 @@ package io.partita.planner.execute.inspect.entity;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.dump.StoredLiteral;
 import io.partita.planner.model.catalog.DefinitionText;
 import java.util.Locale;
 import java.util.Set;
@@ -16,7 +17,7 @@ final class ProposalText {
     }
 
     static String literal(String text) {
-        return "'" + text.replace("'", "''") + "'";
+        return StoredLiteral.of(AttributeValue.of(text));
     }
 
     /** Takes text, a number or a boolean. */

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Meter;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -83,8 +84,9 @@ public final class DryRun implements ChangeRecorder.Listener {
                 AttributeValue.of("would fail"), AttributeValue.of(run.failed), null, null, null, null, null, null));
         rows.addAll(run.changes);
         rows.addAll(run.failures);
-        rows.replaceAll(row -> row.subList(0, plan.columns().size()));
-        return new ListedRows(plan.columns(), rows);
+        List<ColumnDescription> columns = plan.columns();
+        rows.replaceAll(row -> row.subList(0, columns.size()));
+        return new ListedRows(columns, rows);
     }
 
     @Override

@@ -99,6 +99,7 @@ public final class JobWriter {
             prepare(write);
         } catch (QueryException failure) {
             throw failure.code() == QueryErrorCode.BUDGET_EXCEEDED
+                            || failure.code() == QueryErrorCode.WRITE_BUDGET_EXCEEDED
                     ? QueryException.of(
                             failure.code(),
                             failure.getMessage()

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.tck.sql.estimates.Client;
@@ -91,7 +92,7 @@ class BillsTest {
             })
     void writesStopAtTheBudget(String statement) throws SQLException {
         try (Client client = fresh("maxWriteUnits=100")) {
-            Proposals.assertRefused(client, statement, "54P02");
+            Proposals.assertRefused(client, statement, "54P06");
             assertReported(client);
             assertThat(bill.writeUnits()).isLessThanOrEqualTo(100 + 2 * bill.largestWrite());
         }
@@ -115,6 +116,24 @@ class BillsTest {
             assertReported(client);
             assertThat(bill.readUnits()).isBetween(0.8 * reads, 1.2 * reads);
             assertThat(bill.writeUnits()).isBetween(0.8 * writes, 1.2 * writes);
+        }
+    }
+
+    @Test
+    void aProposalSaysThatTheBudgetPaidForNothing() throws SQLException {
+        try (Client client = fresh("edition=3&maxReadUnits=1")) {
+            assertThat(Proposals.of(client, "app", "statement")).containsExactly("-- the budget has paid for no item");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maxReadUnits=200", "maxWriteUnits=2"})
+    void aJobThatCannotListItsChangesSaysThatItHasMadeNone(String budget) throws SQLException {
+        try (Client client = fresh("edition=3&" + budget);
+                Client other = fresh("edition=3")) {
+            assertThatThrownBy(() -> client.run("DELETE /*+ JOB(j) */ FROM users"))
+                    .hasMessageContaining("The job has changed nothing");
+            assertThat(other.run("SELECT COUNT(*) FROM users")).containsExactly("300");
         }
     }
 

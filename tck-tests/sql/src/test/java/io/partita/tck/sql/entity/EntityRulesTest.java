@@ -1,6 +1,7 @@
 package io.partita.tck.sql.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.parser.script.ScriptReader;
@@ -241,6 +242,13 @@ class EntityRulesTest {
         String before = client.dump();
         Proposals.assertRefused(client, statement, state);
         assertThat(client.dump()).isEqualTo(before);
+    }
+
+    @Test
+    void aMistakeInTheRulesNamesNoTokenOfTheGrammar() {
+        assertThatThrownBy(() -> client.run("CREATE VIEW v AS SELECT id FROM app WITH RULES (pk = id, 7)"))
+                .hasMessageContaining("unexpected 7")
+                .hasMessageNotContaining("RULE_CHECK");
     }
 
     @Test

@@ -35,8 +35,10 @@ class StoredFormsTest {
       INSERT INTO t (id, v) SELECT 'query', @
       INSERT INTO t VALUE {'id': 'item', 'v': @}
       MERGE INTO t USING (VALUES ('merge')) s (id) ON t.id = s.id WHEN NOT MATCHED THEN INSERT (id, v) VALUES (s.id, @)
+      CREATE VIEW ruled AS SELECT id, v AS w FROM t WITH RULES ()
+      INSERT INTO ruled VALUE {'id': 'view', 'w': @}
       UPDATE t SET v = @ WHERE id = 'old'""".replace("@", "TIMESTAMP '2026-03-02 10:00:00.5'"));
-            assertThat(client.run("SELECT v FROM t")).hasSize(5).containsOnly(expected);
+            assertThat(client.run("SELECT v FROM t")).hasSize(6).containsOnly(expected);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.partita.planner.bind.write;
+package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -9,18 +9,44 @@ import io.partita.planner.model.form.ExampleForm;
 import io.partita.planner.model.form.ExampleForm.Effect;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decides in which form an attribute of a document table is stored, for every way of writing: by a rule of the view, or else as the sample shows. */
-record WrittenForms(Binding binding, SqlTable table) {
+/**
+ * Decides in which form an attribute of a document table is stored, for every way of writing: by a rule of the view, or else as the sample shows.
+ *
+ * @param stated the examples of the rules STORED AS
+ */
+public record WrittenForms(Binding binding, SqlTable table, Map<String, AttributeValue> stated) {
+    public WrittenForms(Binding binding, SqlTable table) {
+        this(
+                binding,
+                table,
+                table.entity() == null ? Map.of() : table.entity().rules().examples());
+    }
+
     /** The example of the rule STORED AS, or null. */
-    @Nullable
-    AttributeValue stated(String attribute) {
-        return table.entity() == null ? null : table.entity().rules().examples().get(attribute);
+    public @Nullable AttributeValue stated(String attribute) {
+        return stated.get(attribute);
+    }
+
+    /** The forms for an item whose attributes are known only when the statement runs. Its values have no SQL types, so only the rules apply. */
+    public Map<String, ExampleForm> ofWholeItem() {
+        Map<String, ExampleForm> forms = new HashMap<>();
+        stated.forEach((attribute, example) -> forms.put(attribute, new ExampleForm(attribute, example, Effect.EXACT)));
+        return forms;
+    }
+
+    /** The value of a rule DEFAULT or ON UPDATE. The clock has more digits than most applications store, so it takes the form exactly. */
+    public Scalar ofRule(String attribute, Scalar value, SqlType type, boolean replaces) {
+        AttributeValue example =
+                stated(attribute) == null && type.isTimestamp() && !replaces ? sampled(attribute) : stated(attribute);
+        return example == null ? value : new ExampleForm(attribute, example, Effect.EXACT).of(value);
     }
 
     /** Whether NULL is stored as no attribute, because many libraries cannot read a NULL where they expect a value or none. */
-    boolean leavesOutNull() {
+    public boolean leavesOutNull() {
         return table.entity() != null && table.entity().rules().isClause();
     }
 
@@ -30,17 +56,15 @@ record WrittenForms(Binding binding, SqlTable table) {
      * @param type that of the value. A cast to text is no time, and stays as it is unless a rule says otherwise
      * @param replaces whether it is assigned, so that the form of the stored value comes first
      */
-    Scalar of(String attribute, Scalar value, SqlType type, boolean replaces) {
-        AttributeValue stated = stated(attribute);
-        if (stated != null) {
-            return ExampleForm.ofRule(attribute, stated, value);
+    public Scalar of(String attribute, Scalar value, SqlType type, boolean replaces) {
+        if (stated(attribute) != null) {
+            return ofRule(attribute, value, type, replaces);
         }
         boolean isTime = type.isTimestamp();
         if (!(isTime || type == SqlType.JSON) || table.isSqlTable() || isDeclaredAs(attribute, type)) {
             return value;
         }
-        AttributeValue example =
-                binding.catalog().samples().forms(table).examples().get(attribute);
+        AttributeValue example = sampled(attribute);
         if (example == null || ExampleForm.isJson(example) == isTime) {
             return value;
         }
@@ -48,6 +72,10 @@ record WrittenForms(Binding binding, SqlTable table) {
         boolean isLeftToStoredValue =
                 replaces && isTime && (effect == Effect.WARNS || example.type() == AttributeType.N);
         return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect).of(value);
+    }
+
+    private @Nullable AttributeValue sampled(String attribute) {
+        return binding.catalog().samples().forms(table).examples().get(attribute);
     }
 
     /** A time in a key has to have the length of the others. */
