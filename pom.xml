@@ -20,6 +20,7 @@
     <module>parser</module>
     <module>engine/api</module>
     <module>engine/storage</module>
+    <module>engine/vectors</module>
     <module>engine/partitions</module>
     <module>engine/messaging</module>
     <module>engine/consensus</module>
@@ -104,6 +105,8 @@
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <jvector.version>4.0.2</jvector.version>
+    <langchain4j-pgvector.version>1.11.0-beta19</langchain4j-pgvector.version>
     <netty.version>4.2.21.Final</netty.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -226,6 +229,22 @@
         <artifactId>partita-engine-consensus</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-engine-vectors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.jbellis</groupId>
+        <artifactId>jvector</artifactId>
+        <version>${jvector.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.partita</groupId>

@@ -170,6 +170,14 @@
                   <shadedPattern>io.partita.shaded.org.joou.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>io.github.jbellis.</pattern>
+                  <shadedPattern>io.partita.shaded.io.github.jbellis.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.agrona.</pattern>
+                  <shadedPattern>io.partita.shaded.org.agrona.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.pcollections.</pattern>
                   <shadedPattern>io.partita.shaded.org.pcollections.</shadedPattern>
                 </relocation>
@@ -254,6 +262,29 @@
                     <exclude>org/apache/hc/client5/http/impl/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/nio/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.github.jbellis:jvector</artifact>
+                  <excludes>
+                    <!-- Partita keeps its graphs on the heap, in files of its own, and with whole vectors. -->
+                    <exclude>io/github/jbellis/jvector/graph/disk/**</exclude>
+                    <exclude>io/github/jbellis/jvector/quantization/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.agrona:agrona</artifact>
+                  <includes>
+                    <!-- JVector reaches only these. -->
+                    <include>org/agrona/BitUtil*</include>
+                    <include>org/agrona/collections/*Util.class</include>
+                    <include>org/agrona/collections/Hashing*</include>
+                    <include>org/agrona/collections/Int2IntHashMap*</include>
+                    <include>org/agrona/collections/Int2ObjectHashMap*</include>
+                    <include>org/agrona/collections/IntArrayList*</include>
+                    <include>org/agrona/collections/IntHashSet*</include>
+                    <include>org/agrona/collections/IntInt*</include>
+                    <include>org/agrona/collections/IntObj*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>org.apache.commons:commons-math3</artifact>

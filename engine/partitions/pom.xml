@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-engine-vectors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-engine-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,6 +1,7 @@
 package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Vectors;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ResultColumns;
@@ -16,6 +17,7 @@ import io.partita.jdbc.value.TargetType;
 import io.partita.jdbc.value.TemporalReading;
 import io.partita.jdbc.value.TypedReading;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -191,7 +193,10 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
         if (value == null) {
             return null;
         }
-        if (columns().mapping().hasArrays()
+        float[] vector = columns().get(column).form().equals(ValueForm.VECTOR) ? Vectors.floats(value) : null;
+        if (vector != null) {
+            return vector.clone();
+        } else if (columns().mapping().hasArrays()
                 && columns().get(column).type() == SqlType.LIST
                 && value instanceof AttributeValue.ListValue) {
             return getArray(column);

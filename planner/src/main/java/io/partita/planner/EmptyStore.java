@@ -14,6 +14,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -42,6 +44,11 @@ final class EmptyStore implements ItemStore {
     @Override
     public Page query(QueryRequest request) {
         return nothing();
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return SearchResponse.NOTHING;
     }
 
     @Override

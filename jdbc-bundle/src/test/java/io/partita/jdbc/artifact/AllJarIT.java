@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -125,11 +127,28 @@ class AllJarIT {
                     .newInstance();
             use(driver, "jdbc:partita:mem:isolated");
             use(driver, "jdbc:partita:file:" + directory.resolve("data"));
+            searchVectors(driver, "jdbc:partita:file:" + directory.resolve("vectors"));
         } finally {
             System.setOut(out);
             System.setErr(err);
         }
         assertThat(printed.toString(StandardCharsets.UTF_8)).isEmpty();
+    }
+
+    /** The jar leaves out parts of the library of graphs. A graph of this size is built by several threads, and read again at the next start. */
+    private static void searchVectors(Driver driver, String url) throws SQLException {
+        try (Connection connection = driver.connect(url, new Properties());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE points (id INT PRIMARY KEY, e vector(2))");
+            statement.execute("INSERT INTO points SELECT n, ARRAY[n, n % 7] FROM generate_series(1, 3000) g (n)");
+            statement.execute("CREATE INDEX ON points USING hnsw (e vector_l2_ops)");
+        }
+        try (Connection connection = driver.connect(url, new Properties());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE INDEX other ON points USING hnsw (e vector_cosine_ops)");
+            ResultSet nearest = statement.executeQuery("SELECT id FROM points ORDER BY e <-> '[700,0]' LIMIT 1");
+            assertThat(nearest.next() ? nearest.getInt(1) : 0).isEqualTo(700);
+        }
     }
 
     private static void use(Driver driver, String url) throws SQLException {

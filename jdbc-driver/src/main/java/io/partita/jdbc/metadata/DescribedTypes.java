@@ -20,6 +20,7 @@ import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -103,6 +104,9 @@ public final class DescribedTypes {
 
     /** The type of a column of a result. */
     public JdbcType of(ColumnDescription column) {
+        if (column.form().equals(ValueForm.VECTOR) && column.attribute() == null) {
+            return JdbcType.of(column.type(), mapping, DeclaredType.of(VectorValues.TYPE), false);
+        }
         SqlType element = column.form().element();
         if ((element == null ? column.form() : column.form().ofElement()).equals(ValueForm.UUID)
                 && column.attribute() == null

@@ -4,13 +4,13 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.RowLayout;
 import io.partita.jdbc.error.Printable;
-import io.partita.planner.dump.StoredLiteral;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.spill.RowSorter;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.StoredLiteral;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.expression.ValueOrder;
@@ -103,9 +103,7 @@ public final class TableDiff {
                                 ? TableKeys.parts(
                                         index.key().attributes(), table.rules().packed())
                                 : List.of(index.scope(), index.key(), index.projection()))));
-        table.description()
-                .vectorIndexes()
-                .forEach(index -> indexes.put(index.name() + " (vector)", index.definition()));
+        table.definition().vectorIndexes().forEach(index -> indexes.put(index.name() + " (vector)", List.of(index)));
         return indexes;
     }
 

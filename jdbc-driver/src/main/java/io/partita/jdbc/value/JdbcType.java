@@ -5,6 +5,7 @@ import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;
@@ -62,6 +63,17 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
 
     /** The type of a declared column. */
     public static JdbcType of(SqlType type, TypeMapping mapping, DeclaredType declared, boolean generated) {
+        int dimensions = VectorValues.dimensionsOf(declared);
+        if (dimensions >= 0) {
+            return new JdbcType(
+                            VectorValues.TYPE,
+                            Types.OTHER,
+                            float[].class,
+                            dimensions == VectorValues.ANY_DIMENSIONS ? VectorValues.MAX_DIMENSIONS : dimensions,
+                            0,
+                            false)
+                    .named(type, VectorValues.TYPE, mapping);
+        }
         return standard(type, mapping)
                 .declaredAs(declared, generated)
                 .named(

@@ -22,7 +22,7 @@ final class ForeignStatements {
 
     /** The extensions that migrations ask for to get what is built in, or to serve indexes that have no effect. */
     private static final Pattern EXTENSION = Pattern.compile(
-            "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST|PG_TRGM|FUZZYSTRMATCH|PG_STAT_STATEMENTS)\"? .*");
+            "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST|PG_TRGM|FUZZYSTRMATCH|PG_STAT_STATEMENTS|VECTOR)\"? .*");
 
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             String.join(
@@ -99,7 +99,7 @@ final class ForeignStatements {
         }
         return EXTENSION.matcher(words).matches()
                 ? Optional.of(
-                        "random UUIDs, DIGEST, GEN_RANDOM_BYTES and CITEXT are built in, and it adds no other function")
+                        "random UUIDs, DIGEST, GEN_RANDOM_BYTES, CITEXT and VECTOR are built in, and it adds no other function")
                 : Optional.empty();
     }
 }

@@ -61,13 +61,17 @@ final class IndexBuilder {
             case PartitaParser.LOCAL -> IndexKind.LOCAL;
             default -> IndexKind.DEFAULT;
         };
+        Optional<Statement.IndexMethod> method = body.indexMethod().stream()
+                .flatMap(each -> searching(each).stream())
+                .findFirst();
+        boolean keepsClass = method.filter(Statement.IndexMethod::isOfVectors).isPresent();
         return new IndexDeclaration(
                 kind,
                 Optional.ofNullable(name).map(builders.names()::name),
-                body.indexMethod().stream()
-                        .flatMap(method -> searching(method).stream())
-                        .findFirst(),
-                body.indexColumns().indexColumn().stream().map(this::column).toList(),
+                method,
+                body.indexColumns().indexColumn().stream()
+                        .map(column -> column(column, keepsClass))
+                        .toList(),
                 Optional.ofNullable(body.projection()).map(this::projection),
                 ConstraintBuilder.nullsAreEqual(body.uniqueNulls()),
                 builders.definitions().options(body.withOptions()),
@@ -98,12 +102,16 @@ final class IndexBuilder {
     }
 
     IndexColumn column(PartitaParser.IndexColumnContext context) {
+        return column(context, false);
+    }
+
+    private IndexColumn column(PartitaParser.IndexColumnContext context, boolean keepsClass) {
         return new IndexColumn(
                 value(context),
                 Optional.ofNullable(context.typeName())
                         .map(builders.names()::type)
                         .filter(type -> !DIRECTIONS.contains(type.name())
-                                && !type.name().matches("(?i).*_OPS\"?")),
+                                && (keepsClass || !type.name().matches("(?i).*_OPS\"?"))),
                 Optional.ofNullable(context.keyRole()).map(ColumnBuilder::keyRole),
                 order(context),
                 source.position(context));

@@ -24,6 +24,9 @@ final class OperatorSigns {
             Map.entry("#>", "JSONB_GET_PATH"),
             Map.entry("#>>", "JSONB_GET_PATH_TEXT"),
             Map.entry("&&", "ARRAY_OVERLAPS"),
+            Map.entry("<->", "L2_DISTANCE"),
+            Map.entry("<=>", "COSINE_DISTANCE"),
+            Map.entry("<#>", "VECTOR_NEGATIVE_INNER_PRODUCT"),
             Map.entry("&", "BITAND"),
             Map.entry("|", "BITOR"),
             Map.entry("#", "BITXOR"),
@@ -93,7 +96,8 @@ final class OperatorSigns {
                     endOfDistinctOn = at;
                 }
             }
-            case PartitaLexer.UNKNOWN_SIGN, PartitaLexer.LESS, PartitaLexer.PARAMETER -> operator(at);
+            case PartitaLexer.UNKNOWN_SIGN, PartitaLexer.LESS, PartitaLexer.LESS_OR_EQUAL, PartitaLexer.PARAMETER ->
+                operator(at);
             case PartitaLexer.SET_OPEN -> {
                 if (surelyFollowsOperand(at) && tokens.type(at + 1) != PartitaLexer.STRING) {
                     operator(at);

@@ -79,7 +79,7 @@ final class SignAdvice {
         return switch (tokens.type(at - 1)) {
             case PartitaLexer.EQUAL -> "Greater or equal is written >=.";
             case PartitaLexer.MINUS -> STEPS;
-            case PartitaLexer.LESS_OR_EQUAL -> "Equality that takes NULL for a value is written IS NOT DISTINCT FROM.";
+
             default -> "";
         };
     }

@@ -32,7 +32,7 @@ final class UnsupportedStatements {
                     "procedural code stands only in a block; write DO $$ DECLARE … BEGIN … END $$"),
             new Refused(
                     OBJECT + "EXTENSION .*",
-                    "this extension is not supported; Partita has only citext, and the random values and hashes of uuid-ossp and pgcrypto"),
+                    "this extension is not supported; Partita has only citext, vector, and the random values and hashes of uuid-ossp and pgcrypto"),
             new Refused(
                     "CREATE TYPE \\S+ (AS RANGE |AS )?\\( .*|ALTER TYPE \\S+ \\S+ ATTRIBUTE .*",
                     "composite, range and base types are not supported; use JSONB or several columns"),

@@ -502,11 +502,18 @@ public sealed interface Statement extends Node {
         }
     }
 
-    /** The methods of PostgreSQL that search within values, which no index does here. */
+    /** The methods of PostgreSQL that search within values, which no index does here, and those of pgvector. */
     enum IndexMethod {
         GIN,
         GIST,
-        SPGIST
+        SPGIST,
+        HNSW,
+        IVFFLAT;
+
+        /** The column of such an index has its class of operators as its type. */
+        public boolean isOfVectors() {
+            return this == HNSW || this == IVFFLAT;
+        }
     }
 
     /** DEFAULT is a plain INDEX, which is global. */

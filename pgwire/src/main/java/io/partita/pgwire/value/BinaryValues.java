@@ -8,6 +8,7 @@ import io.partita.pgwire.frame.ClientMessage;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.interval.Interval;
 import io.partita.planner.model.type.PostgresqlType;
+import io.partita.planner.model.type.VectorValues;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -20,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,6 +74,7 @@ final class BinaryValues {
                 fixed.putLong(new BigDecimal(text).movePointRight(CENT_DIGITS).longValueExact());
             case TIMETZ -> timeWithOffset(text, fixed);
             case BIT, VARBIT -> bits(text);
+            case VECTOR -> floats(VectorValues.floats(AttributeValue.of(text)));
             case INT2VECTOR -> vector(text.split(" ", -1));
             case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
             default -> ByteBuffer.wrap(text.getBytes(UTF_8));
@@ -90,6 +93,7 @@ final class BinaryValues {
             case FLOAT4 -> String.valueOf(bytes.getFloat());
             case FLOAT8 -> String.valueOf(bytes.getDouble());
             case NUMERIC -> numeric(bytes).toString();
+            case VECTOR -> floats(bytes);
             case UUID -> new UUID(bytes.getLong(), bytes.getLong()).toString();
             case DATE -> StoredTimeText.of(EPOCH.toLocalDate().plusDays(bytes.getInt()));
             case TIME -> StoredTimeText.of(LocalTime.MIN.with(ChronoField.MICRO_OF_DAY, bytes.getLong()));
@@ -163,6 +167,27 @@ final class BinaryValues {
     }
 
     /** An array of one dimension, without NULL, whose subscripts begin at 0. */
+    /** pgvector sends the number of dimensions, two unused bytes, and the floats. */
+    private static ByteBuffer floats(float[] floats) {
+        ByteBuffer bytes = ByteBuffer.allocate(2 * Short.BYTES + floats.length * Float.BYTES)
+                .putShort((short) floats.length)
+                .putShort((short) 0);
+        for (float each : floats) {
+            bytes.putFloat(each);
+        }
+        return bytes;
+    }
+
+    private static String floats(ByteBuffer bytes) {
+        StringJoiner text = new StringJoiner(",", "[", "]");
+        int dimensions = Short.toUnsignedInt(bytes.getShort());
+        bytes.getShort();
+        for (int i = 0; i < dimensions; i++) {
+            text.add(String.valueOf(bytes.getFloat()));
+        }
+        return text.toString();
+    }
+
     private static ByteBuffer vector(String[] numbers) {
         ByteBuffer bytes = ByteBuffer.allocate(5 * Integer.BYTES + numbers.length * (Integer.BYTES + Short.BYTES))
                 .putInt(1)

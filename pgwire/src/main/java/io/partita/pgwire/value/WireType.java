@@ -54,7 +54,9 @@ public record WireType(PostgresqlType base, boolean isArray) {
                 ? new WireType(PostgresqlType.INT2VECTOR, false)
                 : named(reported.name());
         SqlType element = column.form().element();
-        if (column.form().equals(ValueForm.LETTER)) {
+        if (column.form().equals(ValueForm.VECTOR)) {
+            return new WireType(PostgresqlType.VECTOR, false);
+        } else if (column.form().equals(ValueForm.LETTER)) {
             return new WireType(PostgresqlType.CHAR, false);
         } else if (element == null) {
             return type.isArray || (column.origin() == ValueOrigin.JSON_MEMBER && column.type() == SqlType.ANY)

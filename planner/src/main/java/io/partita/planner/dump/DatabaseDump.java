@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.StoredLiteral;
 import io.partita.planner.model.session.SessionOptions;
 import java.io.IOException;
 import java.io.Writer;

@@ -8,6 +8,7 @@ import io.partita.planner.bind.write.StoredInsert;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.StoredLiteral;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;

@@ -12,6 +12,7 @@ import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.StoredLiteral;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
@@ -63,7 +64,7 @@ public record DumpedSchema(
         for (SqlTable table : tables) {
             DumpedTable dumped = new DumpedTable(table, part, catalog, sequences);
             before.addAll(dumped.creation());
-            after.addAll(dumped.uniques());
+            after.addAll(dumped.lateIndexes());
             constraints.addAll(dumped.constraints(hasRows));
             replicas.addAll(part.isWhole() ? dumped.replicas() : List.of());
             table.schemaWarning().ifPresent(warnings::add);

@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.dependency.TableSequences;
+import io.partita.planner.model.expression.StoredLiteral;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

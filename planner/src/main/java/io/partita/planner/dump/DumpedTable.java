@@ -17,6 +17,7 @@ import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.StoredLiteral;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class DumpedTable {
     }
 
     List<String> creation() {
-        List<String> statements = new ArrayList<>(List.of(text.statement()));
+        List<String> statements = new ArrayList<>(text.statements());
         statements.addAll(sequences.after(table));
         CatalogNotes declared = table.rules().declarations().notes();
         new TreeMap<>(table.rules().declarations().idleIndexes())
@@ -145,9 +146,10 @@ final class DumpedTable {
         }
     }
 
-    /** These come after all rows, so that duplicates from an SDK keep no row from loading. */
-    List<String> uniques() {
-        return text.lateUniques();
+    /** Unique and vector indexes come after all rows, so that duplicates and wrong types from an SDK keep no row from loading. */
+    List<String> lateIndexes() {
+        return Stream.concat(text.lateUniques().stream(), text.vectorIndexes().stream())
+                .toList();
     }
 
     List<String> replicas() {

@@ -151,6 +151,7 @@ final class Revisions {
             .adding(4, SessionRequest.Settings.class, "loadRows", 0L)
             .adding(4, WorkLimits.class, "maxWriteUnits", 0L)
             .adding(4, QueryErrorCode.class, "WRITE_BUDGET_EXCEEDED", QueryErrorCode.BUDGET_EXCEEDED)
+            .adding(4, Consumed.IndexUnits.class, "vectorBytes", 0.0)
             .adding(4, Reply.Effects.class, "readUnits", 0.0)
             .adding(4, Reply.Effects.class, "writeUnits", 0.0)
             .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)

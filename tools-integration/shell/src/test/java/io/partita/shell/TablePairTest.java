@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
-import io.partita.engine.remote.doctored.Answer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,51 +87,21 @@ class TablePairTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "&tablePrefix=dev_&edition=2"})
     @Tag("ci")
-    void aVectorIndexIsNeverLostInSilence(String properties, @TempDir Path directory) throws Exception {
-        String described = """
-        "Table":{"VectorIndexes":[{"IndexName":"by_meaning","VectorAttribute":{"AttributeName":"e"},"Dimensions":2,"DistanceFunction":"COSINE",
-        "Projection":{"ProjectionType":"ALL"},"SearchSchema":[{"AttributeName":"n","SearchSchemaElementType":"HASH"}],"IndexStatus":"ACTIVE"}],""";
+    void aCopyKeepsAVectorIndexAndADiffMissesIt(String properties) throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false)) {
-            sql(
-                    amazon.url() + properties,
-                    "CREATE TABLE texts (id INT PRIMARY KEY, n INT NOT NULL, e LIST); INSERT INTO texts VALUES (1, 2, [1, 0])");
-            List<String> drops = new CopyOnWriteArrayList<>();
-            amazon.with((request, service) -> {
-                Answer answer = service.apply(request);
-                if (request.is("DeleteTable")) {
-                    drops.add(request.body());
-                }
-                return request.is("DescribeTable")
-                                && answer.body().contains("\"Table\":{")
-                                && request.body().contains("texts")
-                        ? Answer.json(answer.body().replace("\"Table\":{", described))
-                        : answer;
-            });
-            String url = amazon.urlOfAnotherProcess() + properties;
-            for (String change :
-                    List.of("DROP PRIMARY KEY, ADD PRIMARY KEY (n)", "DROP PRIMARY KEY", "ALTER COLUMN id TYPE TEXT")) {
-                assertThatThrownBy(() -> sql(url, "ALTER TABLE texts " + change), change)
-                        .hasMessageContaining("the vector index \"by_meaning\"");
-            }
+            String url = amazon.url() + properties;
+            sql(url, """
+      CREATE TABLE texts (id STRING PARTITION KEY);
+      INSERT INTO texts VALUE {'id': 'a', 'n': 2, 'e': [1, 0.123456789012]};
+      INSERT INTO texts VALUE {'id': 'misfit', 'n': 2, 'e': [1]};
+      CREATE INDEX by_meaning ON texts USING hnsw (e vector_cosine_ops, n NUMBER PARTITION KEY) PROJECTION ALL WITH (dimensions = 2)""");
             assertThat(run("sql", url, "-e", "SHOW INDEXES")).containsPattern("by_meaning\\W+vector\\W+n\\W+e\\W+all");
-            assertThat(run("dump", url, "--output", directory.resolve("dump.sql")))
-                    .contains("the vector index \"by_meaning\"");
-            amazon.with((request, service) -> request.is("GetResourcePolicy")
-                    ? Answer.error(400, "AccessDeniedException")
-                    : service.apply(request));
-            assertThat(run("copy", url, target, "--table", "texts")).contains("the vector index \"by_meaning\"");
+            run("copy", url, target, "--table", "texts");
+            assertThat(run("diff", url, target, "--table", "texts")).contains("2 equal");
+            sql(target, "DROP INDEX by_meaning");
             CommandRun diff = CommandRun.of("diff", url, target, "--table", "texts");
             assertThat(diff.code()).isEqualTo(ExitCode.FAILED);
             assertThat(diff.output()).contains("- index by_meaning (vector)");
-            run("diff", url, url, "--table", "texts");
-            for (String other : List.of(
-                    "ALTER TABLE texts RENAME TO prose",
-                    "ALTER TABLE texts RENAME COLUMN id TO nr",
-                    "TRUNCATE texts",
-                    "ALTER TABLE texts DROP COLUMN id")) {
-                CommandRun attempt = CommandRun.of("sql", url, "-e", other);
-                assertThat(drops).as(other + attempt.errors()).isEmpty();
-            }
         }
     }
 

@@ -16,6 +16,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -69,6 +71,11 @@ final class AcceleratedStore extends ForwardingStore {
     @Override
     public Page query(QueryRequest request) {
         return admitted(1).query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return admitted(1).search(request);
     }
 
     @Override

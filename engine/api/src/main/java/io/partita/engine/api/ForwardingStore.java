@@ -25,6 +25,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -76,6 +78,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Page query(QueryRequest request) {
         return delegate.query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return delegate.search(request);
     }
 
     @Override

@@ -28,6 +28,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -77,6 +79,15 @@ public interface ItemStore extends AutoCloseable {
 
     /** One page of a segment; at most 1 MB of items is evaluated. */
     Page scan(ScanRequest request);
+
+    /**
+     * The items of a vector index that are nearest to a vector, as they are now. Amazon's indexes lag behind their tables; Partita's have every acknowledged write.
+     *
+     * @throws StoreException VALIDATION if the request does not fit the index
+     */
+    default SearchResponse search(SearchRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no vector indexes");
+    }
 
     /**
      * How many items a table or index has, if the store keeps an exact count, which costs nothing. It is the number that scanning all

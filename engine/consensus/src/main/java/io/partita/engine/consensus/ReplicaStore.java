@@ -5,6 +5,7 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.open.OrderedStores;
+import io.partita.engine.vectors.DerivedGraphs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ final class ReplicaStore implements AutoCloseable {
 
     private final Path directory;
     private final int replicaSetId;
+    private final DerivedGraphs graphs;
     private final StoreBudget budget;
     private Consumer<Replica> listener = replica -> {};
     private int number;
@@ -43,6 +45,8 @@ final class ReplicaStore implements AutoCloseable {
         WatchedStore opened = new WatchedStore(OrderedStores.unloggedAt(path(number), budget), onDamage);
         this.store = opened;
         this.replica = openReplica(opened);
+        this.graphs = new DerivedGraphs(directory.resolve("vectors"), DerivedGraphs::daemon);
+        replica.vectors().derive(graphs, replica.catalog());
     }
 
     /**
@@ -132,6 +136,7 @@ final class ReplicaStore implements AutoCloseable {
             Replica restored = openReplica(opened);
             DurableText.write(directory.resolve(POINTER), PREFIX + next);
             UnloggedStore old = store;
+            restored.vectors().derive(graphs, restored.catalog());
             store = opened;
             replica = restored;
             listener.accept(restored);
@@ -148,6 +153,7 @@ final class ReplicaStore implements AutoCloseable {
 
     @Override
     public void close() {
+        graphs.close();
         store.close();
     }
 }

@@ -11,10 +11,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.item.Vectors;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -27,6 +31,8 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.VectorDistance;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.partitions.catalog.StreamShard;
 import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.command.UpkeepCommand;
@@ -131,6 +137,30 @@ final class GlobalTablesTest {
         put("a", "x", "seen");
         put("a", "old", 2);
         awaitItems("a b", item("pk", "x", "v", "seen"), item("pk", "old", "v", 2));
+    }
+
+    @Test
+    void aVectorIndexIsInEachRegionAndFindsWhatAnotherHasWritten() throws Exception {
+        regions.get("a")
+                .updateTable(new TableUpdate.AddVectorIndex(
+                        TABLE,
+                        new VectorIndex(
+                                "near", "e", 1, VectorDistance.EUCLIDEAN, null, List.of(), IndexProjection.ALL)));
+        Eventually.holds(
+                () -> assertThat(regions.get("a").describeTable(TABLE).indexes().values())
+                        .allMatch(index -> index.status() == TableDescription.Status.ACTIVE));
+        add("a", "b");
+        float[] vector = {1};
+        regions.get("a")
+                .write(new WriteRequest.Put(
+                        TABLE,
+                        Item.of(Map.of("pk", AttributeValue.of("x"), "e", Vectors.of(vector))),
+                        WriteOptions.DEFAULT));
+        Eventually.holds(() -> assertThat(regions.get("b")
+                        .search(SearchRequest.of(TABLE, "near", vector, 1))
+                        .matches())
+                .extracting(SearchResponse.Match::item)
+                .containsExactly(item("pk", "x")));
     }
 
     @Test

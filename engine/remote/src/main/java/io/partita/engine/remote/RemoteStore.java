@@ -27,6 +27,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -57,6 +59,7 @@ import io.partita.engine.remote.item.RemoteItemReads;
 import io.partita.engine.remote.item.RemoteItemWrites;
 import io.partita.engine.remote.item.RemoteLocks;
 import io.partita.engine.remote.item.RemotePageReads;
+import io.partita.engine.remote.item.RemoteSearches;
 import io.partita.engine.remote.item.RemoteSnapshots;
 import io.partita.engine.remote.item.RemoteTransactions;
 import io.partita.engine.remote.item.WritePages;
@@ -88,6 +91,7 @@ final class RemoteStore implements ItemStore, SessionDialler {
     private final EndpointProbe probe;
     private final RemoteItemReads items;
     private final RemotePageReads pages;
+    private final RemoteSearches searches;
     private final ExactCounts counts;
     private final RemoteItemWrites writes;
     private final BatchWrites batches;
@@ -111,6 +115,7 @@ final class RemoteStore implements ItemStore, SessionDialler {
         KnownKeys knownKeys = new KnownKeys(RemoteTableControl.definitions(nodes));
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
         this.items = new RemoteItemReads(nodes, knownKeys);
+        this.searches = new RemoteSearches(nodes);
         this.pages = new RemotePageReads(nodes, knownKeys, probe);
         this.counts = new ExactCounts(nodes, probe);
         this.writes = new RemoteItemWrites(
@@ -162,6 +167,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     public Page query(QueryRequest request) {
         snapshots.check(request.options().snapshot());
         return pages.query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return searches.search(request);
     }
 
     @Override

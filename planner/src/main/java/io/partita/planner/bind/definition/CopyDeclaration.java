@@ -25,6 +25,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.UserType;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -181,7 +182,9 @@ final class CopyDeclaration {
     }
 
     private String computed(ColumnDescription column) {
-        if (!(column.isOfSqlTables()
+        if (column.form().equals(ValueForm.VECTOR)) {
+            return VectorValues.TYPE;
+        } else if (!(column.isOfSqlTables()
                 ? binding.hasOnSqlTables(Meaning.TYPED_NUMBERS)
                 : binding.has(Meaning.TYPED_NUMBERS))) {
             return column.certainType().sqlName();

@@ -263,7 +263,12 @@ final class DraftResult {
     TableDefinition definition() {
         TableDefinition base = draft.before == null ? TableDefinition.of(draft.name, key) : draft.before.definition();
         TableDefinition definition = new TableDefinition(
-                        draft.name, key, List.of(), draft.indexes, base.tags(), base.settings())
+                        draft.name,
+                        key,
+                        List.of(),
+                        draft.indexes,
+                        base.tags(),
+                        base.settings().withVectorIndexes(draft.vectorIndexes))
                 .withSchema(schema());
         ReplicaRules.check(draft, definition, movesRows(), position);
         return definition;

@@ -71,9 +71,12 @@ final class IndexAlterations {
 
     /** Adds an index, and returns its name. */
     String add(IndexDeclaration index) {
-        index.name().filter(name -> new IdleIndexes(draft).find(name) != null).ifPresent(name -> {
-            throw taken(name, name.text());
-        });
+        index.name()
+                .filter(name -> new IdleIndexes(draft).find(name) != null
+                        || new VectorIndexAlterations(draft).find(name) != null)
+                .ifPresent(name -> {
+                    throw taken(name, name.text());
+                });
         index.name()
                 .ifPresent(name -> find(name).ifPresent(other -> {
                     throw taken(name, other.name());
@@ -331,6 +334,7 @@ final class IndexAlterations {
 
     void dropThoseOf(String column) {
         draft.idleIndexes.values().removeIf(columns -> columns.contains(column));
+        draft.vectorIndexes.removeIf(index -> index.attributes().contains(column));
         thoseOf(column).forEach(index -> remove(index.name()));
         draft.indexes.stream()
                 .map(IndexDefinition::name)
@@ -378,6 +382,7 @@ final class IndexAlterations {
                 new IndexProjection(
                         index.projection().kind(),
                         index.projection().included().stream().map(names).collect(Collectors.toSet()))));
+        draft.vectorIndexes.replaceAll(index -> index.renaming(names));
         draft.notes.follow(names);
         draft.idleIndexes.replaceAll(
                 (name, columns) -> columns.stream().map(names).toList());

@@ -140,6 +140,10 @@ final class LikeClause {
                         TableConstraint.NO_GUARDS));
             }
         }
+        if (includes(LikePart.INDEXES)) {
+            source.vectorIndexes.forEach(index -> draft.vectorIndexes.add(
+                    index.withName(TableKeys.indexName(indexName(index.name(), index.attributes())))));
+        }
         for (IndexDefinition index : TableKeys.declaredIndexes(source.before.definition())) {
             if (includes(LikePart.INDEXES)
                     && !Ordering.isKeyIndex(index)

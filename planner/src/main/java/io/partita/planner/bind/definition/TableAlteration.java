@@ -40,6 +40,7 @@ final class TableAlteration {
     private final SqlCatalog catalog;
     private final IndexAlterations indexes;
     private final IdleIndexes idleIndexes;
+    private final VectorIndexAlterations vectorIndexes;
     private final ConstraintAlterations constraints;
     private final ColumnAlterations columns;
     private final ColumnSequences sequences;
@@ -58,6 +59,7 @@ final class TableAlteration {
         this.catalog = binding.catalog();
         this.indexes = new IndexAlterations(draft);
         this.idleIndexes = new IdleIndexes(draft);
+        this.vectorIndexes = new VectorIndexAlterations(draft);
         this.constraints = new ConstraintAlterations(draft, indexes);
         this.columns = new ColumnAlterations(draft, constraints, indexes);
         this.sequences = new ColumnSequences(draft);
@@ -82,6 +84,7 @@ final class TableAlteration {
                                                                 .text()))
                                                 .isPresent()));
             } else if (!idleIndexes.change(alterations.get(i))
+                    && !vectorIndexes.change(alterations.get(i))
                     && !changeColumn(alterations.get(i))
                     && !changeConstraint(alterations.get(i))) {
                 changeTable(alterations.get(i));
@@ -116,6 +119,7 @@ final class TableAlteration {
                                 .filter(this::isUniqueOfDocuments)
                                 .isEmpty()
                         && create.index().name().map(idleIndexes::find).isEmpty()
+                        && create.index().name().map(vectorIndexes::find).isEmpty()
                         && create.index().name().filter(this::isOfRelation).isEmpty())) {
             addIndex(create.index(), create.unique());
         }
@@ -142,7 +146,8 @@ final class TableAlteration {
     }
 
     Plan.Defining renameIndex(Statement.RenameIndex rename) {
-        if (!idleIndexes.change(new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position()))) {
+        Alteration renaming = new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position());
+        if (!idleIndexes.change(renaming) && !vectorIndexes.change(renaming)) {
             constraints.rename(rename.index(), rename.name());
         }
         return plan(rename.position());
@@ -205,6 +210,7 @@ final class TableAlteration {
         if (draft.isSqlTable() && draft.columns.isEmpty()) {
             throw Refusal.invalid("a table needs a column; DROP TABLE drops this one", position);
         }
+        vectorIndexes.checkTypes(position);
         sequences.dropWithColumns(position);
         ExpiryRules.check(draft, switches, position);
         return new DraftResult(draft, indexes, position).change(switches);
@@ -311,7 +317,10 @@ final class TableAlteration {
     }
 
     private void addIndex(IndexDeclaration index, boolean isUnique) {
-        if (idleIndexes.takes(index, isUnique)) {
+        if (VectorIndexAlterations.takes(index)) {
+            vectorIndexes.add(index, isUnique);
+            return;
+        } else if (idleIndexes.takes(index, isUnique)) {
             idleIndexes.add(index, isUnique);
             return;
         }

@@ -95,7 +95,9 @@ final class TableDeclaration {
                 .forEach(constraints::add);
         Map<String, List<Statement.Option>> capacities = new LinkedHashMap<>(Map.of(Dimension.TABLE, options));
         for (IndexDeclaration index : statement.indexes()) {
-            if (index.method().isPresent()) {
+            if (VectorIndexAlterations.takes(index)) {
+                new VectorIndexAlterations(draft).add(index, false);
+            } else if (index.method().isPresent()) {
                 new IdleIndexes(draft).add(index, false);
             } else {
                 capacities.put(TableKeys.indexName(indexes.add(index)), index.options());
@@ -104,8 +106,9 @@ final class TableDeclaration {
         TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
         TableSwitches switches = SwitchOptions.bind(options, definition);
         ExpiryRules.check(draft, switches, statement.position());
-        TableDefinition table = definition.withSettings(
-                TableSettings.DEFAULT.withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
+        TableDefinition table = definition.withSettings(TableSettings.DEFAULT
+                .withVectorIndexes(definition.vectorIndexes())
+                .withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
         for (Map.Entry<String, List<Statement.Option>> holder : capacities.entrySet()) {
             CapacityPlan plan = BillingOptions.bindNew(holder.getValue(), holder.getKey(), table);
             table = plan.equals(CapacityPlan.NONE)

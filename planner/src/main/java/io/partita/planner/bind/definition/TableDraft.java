@@ -7,6 +7,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
@@ -64,6 +65,7 @@ final class TableDraft {
     final DraftNotes notes;
     final List<Slot> columns = new ArrayList<>();
     final List<IndexDefinition> indexes = new ArrayList<>();
+    final List<VectorIndex> vectorIndexes = new ArrayList<>();
     final List<TableConstraint> constraints = new ArrayList<>();
     final Map<String, PackedKey> packed = new HashMap<>();
     final Map<String, String> options = new HashMap<>();
@@ -215,6 +217,7 @@ final class TableDraft {
         TableRules rules = TableRules.of(definition.schema());
         definition.columns().forEach(column -> columns.add(new Slot(column, column.name())));
         indexes.addAll(definition.indexes());
+        vectorIndexes.addAll(definition.vectorIndexes());
         constraints.addAll(rules.constraints());
         packed.putAll(rules.packed());
         options.putAll(definition.schema().options());
@@ -428,6 +431,7 @@ final class TableDraft {
         return Stream.of(
                         constraints.stream().map(TableConstraint::name),
                         idleIndexes.keySet().stream(),
+                        vectorIndexes.stream().map(VectorIndex::name),
                         indexes.stream().map(IndexDefinition::name))
                 .flatMap(Function.identity())
                 .distinct()
@@ -446,6 +450,7 @@ final class TableDraft {
     /** The same without its primary key. */
     Set<String> partIndexNames() {
         Set<String> names = new TreeSet<>(idleIndexes.keySet());
+        vectorIndexes.forEach(index -> names.add(index.name()));
         indexes.stream()
                 .filter(index -> !Ordering.isKeyIndex(index)
                         && !index.name().endsWith(TableKeys.SIBLING)

@@ -98,10 +98,9 @@ final class UserTypeBinder {
         } else if (name.length() > LONGEST_NAME) {
             throw Refusal.invalid("the name of a type has at most " + LONGEST_NAME + " characters", written.position());
         } else if (!written.quoted()
-                && TypeNames.ofCast(ResolvedType.unquoted(
-                                        new TypeName(TypeName.quoted(name), List.of(), written.position()))
-                                .name())
-                        != null) {
+                && TypeNames.isReserved(
+                        ResolvedType.unquoted(new TypeName(TypeName.quoted(name), List.of(), written.position()))
+                                .name())) {
             binding.warnings()
                     .add(new Execution.Warning(
                             Execution.Warning.OTHER_TYPE,

@@ -30,6 +30,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.expression.VectorCast;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.limit.PlanningWork;
@@ -41,6 +42,7 @@ import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -229,6 +231,14 @@ public final class ExpressionBinder {
             throw refused(RowPredicates.row(expression));
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
             return new RowText(this, scope).bind(call.arguments().get(0));
+        } else if (expression instanceof Expression.FunctionCall call
+                && call.arguments().size() == 1
+                && call.name().text().equalsIgnoreCase("FLOAT8")) {
+            return bind(new Expression.Cast(
+                    call.arguments().get(0),
+                    new TypeName("FLOAT8", List.of(), call.position()),
+                    false,
+                    call.position()));
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = new StoredExpressions(binding, scope).switched(call);
             return switched == null
@@ -575,6 +585,9 @@ public final class ExpressionBinder {
         } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
             return dialect().interval(IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position())));
         }
+        if (cast.type().name().equals(VectorValues.TYPE)) {
+            return vector(cast);
+        }
         Scalar bound = castOperand(cast, type);
         Scalar operand = types.asTextOfJson(type == SqlType.STRING ? dialect().text(bound) : bound, type);
         binding.parameters().expect(cast.operand(), type, null);
@@ -602,6 +615,15 @@ public final class ExpressionBinder {
                         ? new Scalar.Call(
                                 new IdleCast(SqlType.STRING, ValueForm.UUID), List.of(types.orIdle(converted)))
                         : types.orIdle(converted);
+    }
+
+    private Scalar vector(Expression.Cast cast) {
+        Scalar operand = bind(cast.operand());
+        if (cast.operand() instanceof Expression.Parameter) {
+            binding.parameters().suggest(operand, PostgresqlType.VECTOR.typeName());
+        }
+        int dimensions = cast.type().arguments().stream().findFirst().orElse(VectorValues.ANY_DIMENSIONS);
+        return new Scalar.Call(new VectorCast(dimensions, cast.lenient()), List.of(operand));
     }
 
     private Scalar castOperand(Expression.Cast cast, SqlType type) {

@@ -13,6 +13,7 @@ import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
+import io.partita.planner.model.type.VectorValues;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,6 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
             "REGCONFIG",
             "HSTORE",
             "LTREE",
-            "VECTOR",
             "GEOMETRY",
             "GEOGRAPHY",
             "POINT",
@@ -58,7 +58,7 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
     public static ResolvedType of(TypeName written, Binding binding) {
         boolean isArray = written.element().isPresent();
         TypeName single = written.element().orElse(written);
-        if (TypeNames.ofCast(single.name()) != null) {
+        if (TypeNames.isReserved(single.name())) {
             return new ResolvedType(written, null);
         }
         UserType user = binding.catalog().types().find(single.identifier());
@@ -79,6 +79,8 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                     base.arguments().isEmpty() ? "" : "(" + base.arguments().get(0) + ")";
             base = new TypeName("TEXT", List.of(), written.position())
                     .standingFor((base.name().startsWith("TIME") ? "TIMETZ" : "VARBIT") + length);
+        } else if (base.name().equals(VectorValues.TYPE)) {
+            checkVector(base, isArray, written.position());
         } else if (!isArray && UNSUPPORTED.contains(base.name())) {
             throw binding.unsupported(
                     QueryErrorCode.INVALID_STATEMENT,
@@ -86,6 +88,18 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                     written.position());
         }
         return new ResolvedType(isArray ? base.array() : base, user);
+    }
+
+    private static void checkVector(TypeName type, boolean isArray, Position position) {
+        List<Integer> sizes = type.arguments();
+        if (isArray) {
+            throw BindingRefusals.invalid(
+                    "arrays of vectors are not supported; keep each vector in a row of its own", position);
+        } else if (sizes.size() > 1
+                || sizes.stream().anyMatch(size -> size < 1 || size > VectorValues.MAX_DIMENSIONS)) {
+            throw BindingRefusals.invalid(
+                    "VECTOR takes its number of dimensions, from 1 to " + VectorValues.MAX_DIMENSIONS, position);
+        }
     }
 
     /** A type from the text that a schema record has of it. */

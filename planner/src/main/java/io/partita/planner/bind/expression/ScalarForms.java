@@ -24,6 +24,7 @@ import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.StageValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.expression.VectorCast;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.system.CatalogFunction;
@@ -110,6 +111,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ValueForm.decimal(number(call, call.operands().size() - 1));
         } else if (function instanceof IdleCast cast) {
             return cast.form();
+        } else if (function instanceof VectorCast) {
+            return ValueForm.VECTOR;
         } else if (function instanceof RunningSum sum) {
             return sum.form();
         } else if (function instanceof StageValue stage) {

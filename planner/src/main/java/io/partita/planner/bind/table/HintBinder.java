@@ -2,6 +2,7 @@ package io.partita.planner.bind.table;
 
 import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.bound.BoundHints;
@@ -192,12 +193,23 @@ public final class HintBinder {
             requireTable(hint);
             excludeAllIndexes();
         } else {
-            withoutIndexes.add(index(hint, hint.arguments()));
+            String vectors = hint.arguments().size() != 2
+                    ? null
+                    : scope.table().definition().vectorIndexes().stream()
+                            .map(VectorIndex::name)
+                            .filter(hint.arguments().get(1)::equalsIgnoreCase)
+                            .findFirst()
+                            .orElse(null);
+            if (vectors != null) {
+                requireTable(hint);
+            }
+            withoutIndexes.add(vectors == null ? index(hint, hint.arguments()) : vectors);
         }
     }
 
     private void excludeAllIndexes() {
         scope.table().description().definition().indexes().forEach(index -> withoutIndexes.add(index.name()));
+        scope.table().definition().vectorIndexes().forEach(index -> withoutIndexes.add(index.name()));
     }
 
     private String index(Hint hint, List<String> arguments) {

@@ -50,8 +50,10 @@ import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -449,7 +451,13 @@ public final class InsertBinder {
                             .isPresent();
         }
         return form.origin() == StoredForm.Origin.UNTYPED
-                && (form.shown() == SqlType.MAP || form.shown() == SqlType.LIST);
+                && (form.shown() == SqlType.MAP || (form.shown() == SqlType.LIST && !isVector(form.name())));
+    }
+
+    private boolean isVector(String attribute) {
+        return table.definition().columns().stream()
+                .anyMatch(column ->
+                        column.name().equals(attribute) && VectorValues.dimensionsOf(DeclaredType.of(column)) >= 0);
     }
 
     private static void checkOnce(List<InsertedColumn> columns) {

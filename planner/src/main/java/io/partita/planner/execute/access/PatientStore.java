@@ -14,6 +14,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
@@ -99,6 +101,11 @@ public final class PatientStore extends ReadThroughStore {
     @Override
     public Page query(QueryRequest request) {
         return read(request::table, request.options().startKey() != null, () -> super.query(request));
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return read(request::table, true, () -> super.search(request));
     }
 
     @Override

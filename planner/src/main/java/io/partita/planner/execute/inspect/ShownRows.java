@@ -124,7 +124,7 @@ public final class ShownRows {
                         names(description, key.partitions()),
                         names(description, key.sorts()),
                         TableKeys.declaredIndexes(description.definition()).size()
-                                + description.vectorIndexes().size(),
+                                + description.definition().vectorIndexes().size(),
                         description.size().items(),
                         description.size().bytes(),
                         description.status().name().toLowerCase(Locale.ROOT));
@@ -161,7 +161,7 @@ public final class ShownRows {
             Optional<TableDescription> found = table == null ? listed(name) : Optional.of(existing(name));
             found.ifPresent(description -> {
                 TableKeys.declaredIndexes(description.definition()).forEach(index -> addIndex(description, index));
-                description.vectorIndexes().forEach(index -> addIndex(description, index));
+                description.definition().vectorIndexes().forEach(index -> addIndex(description, index));
             });
         }
         return new ListedRows(
@@ -194,12 +194,14 @@ public final class ShownRows {
 
     /** The vector stands in the place of the sort key, since it orders the results of a search. */
     private void addIndex(TableDescription table, VectorIndex index) {
-        IndexDescription entries = index.entries();
+        IndexDescription entries = table.indexes()
+                .getOrDefault(
+                        index.name(), new IndexDescription(TableDescription.Status.ACTIVE, TableDescription.Size.ZERO));
         add(
                 table.name(),
                 index.name(),
                 "vector",
-                index.partitionKey(),
+                index.partitionKey() == null ? null : index.partitionKey().name(),
                 index.attribute(),
                 words(index.projection()),
                 entries.size().items(),

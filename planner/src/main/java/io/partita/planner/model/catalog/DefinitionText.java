@@ -125,7 +125,12 @@ public final class DefinitionText {
         return hasTwin ? quoted(name) : RuleText.ofName(name, dialect);
     }
 
-    public String statement() {
+    private String statement() {
+        return String.join(";\n", statements());
+    }
+
+    /** CREATE TABLE, and then the statements for what it cannot declare. */
+    public List<String> statements() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         rules.constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique unique && unique.isIndex()))
@@ -138,7 +143,7 @@ public final class DefinitionText {
                     TableKeys.uniqueOf(index, rules.constraints()).orElse(null);
             if (unique != null || Ordering.isKeyIndex(index)) {
                 if (unique == null || !followsRows(unique)) {
-                    indexStatement(index, unique).ifPresent(statement -> following.add(";\n" + statement));
+                    indexStatement(index, unique).ifPresent(following::add);
                 }
             } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
@@ -149,23 +154,32 @@ public final class DefinitionText {
                                 && rules.declarations().notes().orders().containsKey(index.name()))
                         || table.index(index.name() + TableKeys.SIBLING).isPresent();
                 if (TableKeys.condition(index.key(), rules.packed()) != null) {
-                    following.add(
-                            ";\nCREATE INDEX " + spelt(index.name()) + " ON " + spelt(table.name()) + body(index));
+                    following.add("CREATE INDEX " + spelt(index.name()) + " ON " + spelt(table.name()) + body(index));
                 } else {
                     parts.add(isSql ? "INDEX " + spelt(index.name()) + body(index) : index(index));
                 }
             }
         }
+        if (!isForDump()) {
+            following.addAll(vectorIndexes());
+        }
         if (!TableTraits.checksForeignKeys(table)) {
-            following.add(";\nALTER TABLE " + spelt(table.name()) + " DISABLE TRIGGER ALL");
+            following.add("ALTER TABLE " + spelt(table.name()) + " DISABLE TRIGGER ALL");
         }
         String name =
                 (isForDump() ? NameCase.of(table) : NameCase.parse(table.tags().get(NameCase.TAG)))
                                 == NameCase.SENSITIVE
                         ? quoted(table.name())
                         : spelt(table.name());
-        return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
-                + String.join("", following);
+        following.add(0, "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options());
+        return following;
+    }
+
+    /** A dump creates these after the rows, because a row may be older than an index and not fit it. */
+    public List<String> vectorIndexes() {
+        return table.vectorIndexes().stream()
+                .map(index -> new VectorIndexText(table, index, this::spelt).statement(spelt(table.name())))
+                .toList();
     }
 
     /** A dump adds a constraint after the rows if they could break it. */
@@ -174,7 +188,7 @@ public final class DefinitionText {
                 && !(constraint instanceof TableConstraint.Unique && constraint.id() == TableConstraint.NO_GUARDS);
     }
 
-    /** The statements for the unique constraints and indexes that {@link #statement} leaves out of a dump. */
+    /** The statements for the unique constraints and indexes that {@link #statements} leaves out of a dump. */
     public List<String> lateUniques() {
         List<String> statements = new ArrayList<>();
         for (TableConstraint.Unique unique : rules.all(TableConstraint.Unique.class)) {

@@ -26,7 +26,6 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
-import io.partita.engine.api.table.VectorIndex;
 import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
@@ -51,7 +50,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -515,10 +513,7 @@ public final class SqlCatalog {
                     : List.of("a resource policy");
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                return Stream.ofNullable(cache.known(table))
-                        .flatMap(known -> known.description().vectorIndexes().stream())
-                        .map(VectorIndex::words)
-                        .toList();
+                return List.of();
             }
             throw QueryException.of(failure);
         }

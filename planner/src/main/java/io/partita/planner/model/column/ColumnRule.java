@@ -32,6 +32,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,10 @@ public final class ColumnRule {
     private final @Nullable EnumType enumType;
     private final @Nullable ColumnRule elements;
     private final boolean isTypedArray;
+
+    /** Of a vector; -1 for any other type. */
+    private final int dimensions;
+
     private final boolean isJson;
     private final boolean isBytea;
     private final boolean isOfSqlTable;
@@ -79,6 +84,7 @@ public final class ColumnRule {
         this.declared = DeclaredType.of(column);
         this.elements = ofElements(name, declared.element());
         this.isTypedArray = declared.isTypedArray();
+        this.dimensions = VectorValues.dimensionsOf(declared);
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
         this.ofLocalTime = ofLocalTime;
         this.isBytea = isOfSqlTable && declared.name().equals("BYTEA");
@@ -146,6 +152,7 @@ public final class ColumnRule {
                 && canonical == null
                 && enumType == null
                 && !isTypedArray
+                && dimensions < 0
                 && type != SqlType.INTERVAL
                 && !type.isTemporal()
                 && !isJson;
@@ -157,7 +164,7 @@ public final class ColumnRule {
                 && isJson == other.isJson
                 && (type == other.type || (!type.isTemporal() && !other.type.isTemporal() && type != SqlType.INTERVAL));
         if (!isSameKind
-                || (isTypedArray && !declared.text().equals(other.declared.text()))
+                || ((isTypedArray || dimensions >= 0) && !declared.text().equals(other.declared.text()))
                 || (canonical != null && canonical != other.canonical)
                 || (bound != null && other.bound == null)) {
             return false;
@@ -310,7 +317,9 @@ public final class ColumnRule {
         if (value.type() == AttributeType.NULL) {
             return assignNull(value);
         }
-        if (elements != null && (isTypedArray || ArrayText.begins(value))) {
+        if (dimensions >= 0) {
+            return vector(value);
+        } else if (elements != null && (isTypedArray || ArrayText.begins(value))) {
             return array(value, elements, arguments);
         } else if (type.isTemporal()) {
             AttributeValue time = time(value, arguments);
@@ -372,6 +381,15 @@ public final class ColumnRule {
     public QueryException missing() {
         return new QueryException(
                 QueryErrorCode.NULL_KEY, "column \"" + name + "\" is NOT NULL, so every item needs a value for it");
+    }
+
+    private AttributeValue vector(AttributeValue value) {
+        try {
+            return VectorValues.of(value, dimensions);
+        } catch (QueryException unfit) {
+            throw QueryException.of(
+                    unfit.code(), "column \"" + name + "\" cannot take its value: " + unfit.getMessage(), unfit);
+        }
     }
 
     private AttributeValue converted(AttributeValue value, Arguments arguments) {

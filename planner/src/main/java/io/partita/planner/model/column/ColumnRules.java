@@ -1,11 +1,13 @@
 package io.partita.planner.model.column;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRule.Role;
 import io.partita.planner.model.constraint.Declarations;
@@ -49,6 +51,15 @@ public final class ColumnRules {
         table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, table)));
         for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
+        }
+        for (VectorIndex index : table.vectorIndexes()) {
+            index.searchSchema().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
+            // The store refuses NULL in place of a vector, as it does in the key of an index.
+            ColumnDefinition vector = table.columns().stream()
+                    .filter(column -> column.name().equals(index.attribute()))
+                    .findFirst()
+                    .orElse(new ColumnDefinition(index.attribute(), AttributeType.L, SqlType.LIST.sqlName()));
+            rules.put(vector.name(), rule(vector, Role.INDEX_KEY, table));
         }
         table.key().attributes().forEach(attribute -> addKey(table, attribute, Role.PRIMARY_KEY));
         this.required = rules.values().stream()

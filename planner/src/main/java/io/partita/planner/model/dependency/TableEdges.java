@@ -62,6 +62,7 @@ record TableEdges(String table, Set<SchemaObject> owned, Set<SchemaObject> used)
     private static TableEdges derive(TableDefinition table, TableRules rules) {
         Set<SchemaObject> owned = indexesOf(table);
         Set<SchemaObject> used = new HashSet<>();
+        table.vectorIndexes().forEach(index -> owned.add(SchemaObject.index(index.name())));
         rules.declarations().idleIndexes().keySet().forEach(index -> owned.add(SchemaObject.index(index)));
         if (!table.key().contains(PackedKey.ROW_ID)) {
             owned.add(SchemaObject.index(TableKeys.keyName(table)));

@@ -57,6 +57,12 @@ public final class PostgresqlText {
         if (type == SqlType.JSON) {
             // The caller has given a string its quotes.
             return value instanceof AttributeValue.StringValue ? null : Jsonb.text(value);
+        } else if (value instanceof AttributeValue.ListValue vector && form.equals(ValueForm.VECTOR)) {
+            return vector.elements().stream()
+                    .map(each -> each instanceof AttributeValue.NumberValue number
+                            ? floating(number.value(), true)
+                            : Jsonb.text(each))
+                    .collect(Collectors.joining(",", "[", "]"));
         } else if (value instanceof AttributeValue.ListValue array && form.element() != null) {
             return array.elements().stream()
                     .map(element -> element(element, form, zone))

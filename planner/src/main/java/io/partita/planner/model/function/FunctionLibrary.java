@@ -22,6 +22,7 @@ public final class FunctionLibrary {
                     ArrayFunctions.ALL,
                     CollectionFunctions.ALL,
                     JsonFunctions.ALL,
+                    VectorFunctions.ALL,
                     ConditionFunctions.ALL)
             .flatMap(List::stream)
             .toList();

@@ -6,6 +6,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.SearchSettings;
 import io.partita.planner.model.session.Setting;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,9 @@ public final class ServerFacts {
                     .map(call -> Objects.requireNonNullElse(call.value(), ""))
                     .reduce((earlier, later) -> later)
                     .orElse(execution.settings().get(name));
-            if (value != null) {
+            if (name.equals(SearchSettings.CANDIDATES) && (value == null || value.isEmpty())) {
+                return AttributeValue.of(SearchSettings.DEFAULT_CANDIDATES);
+            } else if (value != null) {
                 return AttributeValue.of(value);
             }
         }

@@ -52,6 +52,11 @@ public record AccessChoice(
                 other, filter, remainder, projection, ordered, presorted, estimate, considered, advice, departure);
     }
 
+    public AccessChoice withConsidered(List<Candidate> others) {
+        return new AccessChoice(
+                path, filter, remainder, projection, ordered, presorted, estimate, others, advice, departure);
+    }
+
     /** The same, for items that have to be sorted by a sort key unless it is {@link #ordered}. */
     public AccessChoice inOrderOf(List<Scalar> sortKey) {
         return new AccessChoice(

@@ -1,5 +1,7 @@
 package io.partita.planner.model.path;
 
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -44,6 +46,10 @@ public sealed interface AccessPath {
         } else if (this instanceof KeyRange range) {
             return withRivals(
                     new Target(range.key().target().table(), range.key().index()));
+        } else if (this instanceof VectorSearch search) {
+            return Stream.concat(Stream.of(new Target(search.table(), null)), search.exact().path().targets().stream())
+                    .distinct()
+                    .toList();
         } else if (this instanceof Union union) {
             return union.parts().stream()
                     .flatMap(part -> part.path().targets().stream())
@@ -262,6 +268,41 @@ public sealed interface AccessPath {
                     .orElseThrow();
         }
     }
+
+    /**
+     * About the nearest rows to a vector: SearchVectors, and then the items by key. They come in no order.
+     *
+     * @param rows how many are wanted
+     * @param searched the part of the predicate that the index tests, or null
+     * @param bounds the conjuncts that only keep distances below some limit
+     * @param exact finds all rows, where the index cannot answer
+     */
+    record VectorSearch(
+            SqlTable table,
+            VectorIndex index,
+            Scalar vector,
+            Scalar rows,
+            @Nullable Scalar searched,
+            List<DistanceBound> bounds,
+            AccessChoice exact)
+            implements AccessPath {
+        public VectorSearch {
+            bounds = List.copyOf(bounds);
+        }
+
+        /** About so many vectors are compared in a graph of any size. */
+        private static final int EXAMINED = 400;
+
+        /** An estimate of the bytes by which Amazon bills the search. */
+        public long examinedBytes() {
+            return Math.max(
+                    SearchResponse.LEAST_BYTES,
+                    Math.min(EXAMINED, table.description().size().items()) * index.dimensions() * Float.BYTES);
+        }
+    }
+
+    /** A conjunct that no row passes which is further from a vector than one that fails it. */
+    record DistanceBound(Scalar conjunct, Scalar vector) {}
 
     /** A contradiction: no request at all. */
     record Nothing(String reason) implements AccessPath {}

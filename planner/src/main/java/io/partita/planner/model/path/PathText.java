@@ -27,6 +27,8 @@ public final class PathText {
                     + describe(fanOut.branches().get(0)) + (fanOut.branches().size() > 1 ? ", …" : "");
         } else if (path instanceof AccessPath.KeyRange range) {
             return RangeText.of(range, value -> "?");
+        } else if (path instanceof AccessPath.VectorSearch search) {
+            return "VectorSearch " + search.index().name();
         } else if (path instanceof AccessPath.Union union) {
             return "KeyUnion of " + union.parts().size();
         } else if (path instanceof AccessPath.SegmentedScan scan) {

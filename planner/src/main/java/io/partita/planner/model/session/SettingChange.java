@@ -34,6 +34,8 @@ public record SettingChange(Setting setting, @Nullable String value) {
                     ? refusal(QueryErrorCode.NOT_SUPPORTED, setting.advice(), options)
                     : refusal(QueryErrorCode.INVALID_VALUE, name + " takes " + setting.advice(), options);
         }
+        SearchSettings.warning(name, value)
+                .ifPresent(text -> warnings.accept(new Execution.Warning(Execution.Warning.WITHOUT_EFFECT, text)));
         return new SettingChange(
                 setting,
                 setting.name().equals(Setting.TIME_ZONE)

@@ -2,10 +2,12 @@ package io.partita.planner.model.system;
 
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.VectorIndexText;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -75,6 +77,17 @@ record PgIndex(
                         && TableKeys.uniqueOf(index, table.rules().constraints())
                                 .isEmpty())
                 .forEach(index -> indexes.add(of(oids.next(table.name(), index.name()), index, owner)));
+        definition
+                .vectorIndexes()
+                .forEach(index -> indexes.add(new PgIndex(
+                        oids.next(table.name(), index.name()),
+                        index.name(),
+                        owner,
+                        index.attributes().stream().map(RuleText::ofName).toList(),
+                        null,
+                        false,
+                        false,
+                        null)));
         new TreeMap<>(table.rules().declarations().idleIndexes()).forEach((name, columns) -> {
             if (owner.notes().methods().containsKey(TableKeys.indexName(name))) {
                 indexes.add(new PgIndex(
@@ -140,7 +153,9 @@ record PgIndex(
 
     RelationViews.AccessMethod method() {
         String declared = owner.notes().methods().get(TableKeys.indexName(name));
-        if (declared != null) {
+        if (owner.table().definition().vectorIndex(name).isPresent()) {
+            return RelationViews.AccessMethod.HNSW;
+        } else if (declared != null) {
             return RelationViews.AccessMethod.valueOf(declared);
         }
         return isOrdered ? RelationViews.AccessMethod.BTREE : RelationViews.AccessMethod.HASH;
@@ -161,12 +176,16 @@ record PgIndex(
     }
 
     String partList() {
-        return owner.notes()
-                .partList(
-                        TableKeys.indexName(name),
-                        parts.stream()
-                                .map(part -> PgText.expression(part, false))
-                                .toList());
+        TableDefinition table = owner.table().definition();
+        VectorIndex vectors = table.vectorIndex(name).orElse(null);
+        return vectors != null
+                ? new VectorIndexText(table, vectors, PgText::name).columns()
+                : owner.notes()
+                        .partList(
+                                TableKeys.indexName(name),
+                                parts.stream()
+                                        .map(part -> PgText.expression(part, false))
+                                        .toList());
     }
 
     String definition(boolean isPretty) {

@@ -8,6 +8,7 @@ import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
+import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,10 @@ record PgType(long oid, PostgresqlType base, @Nullable UserType user, long array
     }
 
     private static PgType of(SqlType type, DeclaredType declared) {
-        return of(type == SqlType.LIST ? PostgresqlType.JSONB : PostgresqlType.of(type, declared.name()));
+        return of(
+                type == SqlType.LIST && VectorValues.dimensionsOf(declared) < 0
+                        ? PostgresqlType.JSONB
+                        : PostgresqlType.of(type, declared.name()));
     }
 
     /** The {@code atttypmod} of a declaration. */

@@ -27,7 +27,8 @@ final class RelationViews {
         HASH(405),
         GIST(783),
         GIN(2742),
-        SPGIST(4000);
+        SPGIST(4000),
+        HNSW(9004);
 
         final long oid;
 

@@ -27,6 +27,7 @@ public enum PostgresqlType {
     INTERVAL("interval", 1186, 1187, 16, 'T'),
     JSONB("jsonb", 3802, 3807, -1, 'U'),
     JSON("json", 114, 199, -1, 'U'),
+    VECTOR("vector", 9002, 9003, -1, 'U'),
     // No column of a table has these. They occur in queries of the catalog.
     OID("oid", 26, 1028, 4, 'N'),
     INT2VECTOR("int2vector", 22, 1006, -1, 'A'),
@@ -98,7 +99,7 @@ public enum PostgresqlType {
         return switch (this) {
             case VARCHAR, BPCHAR -> sizes.get(0) + Integer.BYTES;
             case NUMERIC -> (sizes.get(0) << Short.SIZE) + (sizes.size() > 1 ? sizes.get(1) : 0) + Integer.BYTES;
-            case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, BIT, VARBIT -> sizes.get(0);
+            case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, BIT, VARBIT, VECTOR -> sizes.get(0);
             default -> -1;
         };
     }
@@ -112,7 +113,7 @@ public enum PostgresqlType {
         return switch (this) {
             case VARCHAR, BPCHAR -> standardName + "(" + size + ")";
             case NUMERIC -> standardName + "(" + (size >> Short.SIZE) + "," + (short) size + ")";
-            case BIT, VARBIT -> standardName + "(" + modifier + ")";
+            case BIT, VARBIT, VECTOR -> standardName + "(" + modifier + ")";
             case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ -> standardName.replaceFirst(" ", "(" + modifier + ") ");
             default -> standardName;
         };
@@ -132,6 +133,7 @@ public enum PostgresqlType {
             case "CHAR", "CHARACTER", "BPCHAR" -> BPCHAR;
             case "UUID" -> UUID;
             case "JSON" -> JSON;
+            case VectorValues.TYPE -> VECTOR;
             default -> of(type);
         };
     }
@@ -160,6 +162,7 @@ public enum PostgresqlType {
             String element = declared.replace(ARRAY, "");
             return "_" + shortName(Objects.requireNonNullElse(TypeNames.ofCast(element), SqlType.ANY), element);
         }
-        return (type == SqlType.LIST ? "_" : "") + of(type, declared).typeName();
+        return (type == SqlType.LIST && !declared.equals(VectorValues.TYPE) ? "_" : "")
+                + of(type, declared).typeName();
     }
 }

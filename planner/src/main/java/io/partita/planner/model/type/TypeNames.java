@@ -67,6 +67,7 @@ public final class TypeNames {
             Map.entry("LIST", SqlType.LIST),
             Map.entry("ARRAY", SqlType.LIST),
             Map.entry("L", SqlType.LIST),
+            Map.entry(VectorValues.TYPE, SqlType.LIST),
             Map.entry("STRING SET", SqlType.STRING_SET),
             Map.entry("SS", SqlType.STRING_SET),
             Map.entry("NUMBER SET", SqlType.NUMBER_SET),
@@ -101,6 +102,11 @@ public final class TypeNames {
     /** The type of a cast to this name, or null. */
     public static @Nullable SqlType ofCast(String name) {
         return isJson(name) ? SqlType.JSON : find(name);
+    }
+
+    /** Whether a name is that of a built-in type, whatever types a database has. Databases may have had their own VECTOR before there was one. */
+    public static boolean isReserved(String name) {
+        return ofCast(name) != null && !name.equals(VectorValues.TYPE);
     }
 
     private static boolean isJson(String name) {

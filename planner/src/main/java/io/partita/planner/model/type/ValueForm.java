@@ -39,6 +39,9 @@ public record ValueForm(
 
     public static final ValueForm OID = new ValueForm(SqlType.BIGINT, Integer.BYTES);
 
+    /** A list that is shown as {@code [1,2]}, and read as floats. */
+    public static final ValueForm VECTOR = new ValueForm(SqlType.LIST, 0);
+
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
 
@@ -97,6 +100,8 @@ public record ValueForm(
             return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
         } else if (declaration.equals("UUID")) {
             return UUID;
+        } else if (declaration.startsWith(VectorValues.TYPE)) {
+            return VECTOR;
         } else if (type == SqlType.INTEGER) {
             return IntegerRange.of(declaration) == IntegerRange.SMALLINT ? SMALLINT : NONE;
         } else if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
@@ -139,7 +144,7 @@ public record ValueForm(
             return this;
         } else if (element != null || other.element != null) {
             return element == null || (element == SqlType.ANY && other.element != null) ? other : this;
-        } else if (enumType != null || other.enumType != null) {
+        } else if (enumType != null || other.enumType != null || equals(VECTOR) || other.equals(VECTOR)) {
             return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
         } else if (equals(UUID) || other.equals(UUID)) {
             return NONE;

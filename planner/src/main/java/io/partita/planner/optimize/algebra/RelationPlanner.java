@@ -280,6 +280,7 @@ public final class RelationPlanner {
      * @throws QueryException NOT_SUPPORTED_YET if they have to be executed row by row
      */
     private RelNode joined(RelNode tree, RelBuilder builder) {
+        SearchedVectors.refuseJoin(tree);
         try {
             return Decorrelation.decorrelate(Rewrites.correlated(withSemiJoins(tree)), builder, readsOnce);
         } catch (RuntimeException failure) {

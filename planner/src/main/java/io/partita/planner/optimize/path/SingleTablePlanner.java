@@ -82,10 +82,11 @@ public final class SingleTablePlanner {
         List<SortTerm> terms = List.copyOf(firstTerms.values());
         List<Scalar> read = new ArrayList<>(outputs);
         read.addAll(firstTerms.keySet());
-        AccessChoice choice = choose(filtered()
+        PushedDown pushed = filtered()
                 .withOutput(AttributePaths.of(read))
                 .withOrder(terms, query.table(), estimator)
-                .withRows(wanted));
+                .withRows(wanted);
+        AccessChoice choice = NearestPaths.choose(source, pushed, bounds.kept(), choose(pushed));
         return bounds.sortAndCut(
                 source.hints().items(choice, bounds.kept()),
                 terms,

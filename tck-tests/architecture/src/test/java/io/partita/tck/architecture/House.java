@@ -29,6 +29,7 @@ record House(String root) {
         REMOTE("engine/remote", "engine.remote"),
         S3("engine/s3", "engine.s3"),
         CACHE("engine/cache", "engine.cache"),
+        VECTORS("engine/vectors", "engine.vectors"),
         ACCELERATOR("engine/accelerator", "engine.accelerator"),
         REGIONS("engine/regions", "engine.regions"),
         PLANNER("planner", "planner"),
@@ -59,8 +60,10 @@ record House(String root) {
                 case API, ADAPTERS -> Set.of();
                 case PARSER, STORAGE, MESSAGING, SERVER, REMOTE, S3 -> Set.of(API);
                 case ACCELERATOR -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS, CACHE);
-                case PARTITIONS, CACHE -> Set.of(API, STORAGE);
-                case CONSENSUS, REGIONS -> Set.of(API, STORAGE, PARTITIONS);
+                case CACHE, VECTORS -> Set.of(API, STORAGE);
+                case PARTITIONS -> Set.of(API, STORAGE, VECTORS);
+                case CONSENSUS -> Set.of(API, STORAGE, VECTORS, PARTITIONS);
+                case REGIONS -> Set.of(API, STORAGE, PARTITIONS);
                 case CLUSTER -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS);
                 case PLANNER -> Set.of(PARSER, API);
                 case SESSIONS -> Set.of(PLANNER, PARSER, API);

@@ -42,6 +42,8 @@ final class HouseRules {
             "engine\\.storage\\.rocks\\.SpaceReclaimer",
             // No result depends on the random bytes of its file.
             "engine\\.storage\\.rocks\\.DiskReserve",
+            // Its threads build graphs, which are no part of the replicated state.
+            "engine\\.vectors\\.DerivedGraphs",
             "planner\\.(QueryEngine|WorkerThreads)");
 
     private static final String AMBIENT_TIME_AND_CHANCE = "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(\\)"
@@ -136,6 +138,7 @@ final class HouseRules {
                 confined("Calcite", "org.apache.calcite..", house.root() + ".planner.optimize.algebra.."),
                 confined("ANTLR", "org.antlr..", house.root() + ".parser.internal.."),
                 confined("RocksDB", "org.rocksdb..", house.root() + ".engine.storage.."),
+                confined("JVector", "io.github.jbellis..", house.root() + ".engine.vectors.."),
                 confined("JRaft", "com.alipay..", house.root() + ".engine.consensus.."),
                 confined(
                         "Netty",

@@ -140,6 +140,19 @@ class DataDirectoryTest {
     }
 
     @Test
+    void withAVectorIndex() throws Exception {
+        Released.unpack("vectors.tgz", directory);
+        String nearest = "SELECT id FROM points WHERE kind = 1 ORDER BY e <-> '[7.9,0]' LIMIT 1";
+        try (Connection connection = DriverManager.getConnection(
+                        "jdbc:partita:file:" + directory.resolve("vectors") + "?scanLimitUnits=0&scanPreviewItems=1");
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(nearest)) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(7);
+        }
+    }
+
+    @Test
     void withOrderedKeys() throws Exception {
         Released.unpack("ordered.tgz", directory);
         checkOrderedEvents("jdbc:partita:file:" + directory.resolve("ordered"));

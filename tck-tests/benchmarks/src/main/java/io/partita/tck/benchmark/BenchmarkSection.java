@@ -45,6 +45,7 @@ enum BenchmarkSection {
     LARGE,
     ONLINE,
     DEFINITIONS,
+    VECTORS,
     CHANGES,
     CACHE,
     REGIONS,
@@ -112,6 +113,7 @@ enum BenchmarkSection {
             case SNAPSHOTS -> new SnapshotsBesideWrites(settings, report, directory.resolve("snapshots")).run();
             case CONSTRAINTS -> new Constraints(settings, report, directory).run();
             case LARGE -> new LargeTransactions(settings, report, directory).run();
+            case VECTORS -> new NearestImages(report, directory).run();
             case DEFINITIONS -> new DefinitionSteps(report, directory).run();
             case ONLINE -> new OnlineChanges(settings, report, directory).run();
             case CHANGES -> new Changes(settings, report, directory).run();

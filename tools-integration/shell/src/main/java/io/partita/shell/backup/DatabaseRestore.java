@@ -147,12 +147,14 @@ public final class DatabaseRestore {
         source.indexes().stream()
                 .filter(IndexDefinition::isGlobal)
                 .forEach(index -> store.updateTable(new TableUpdate.AddIndex(name, index)));
+        source.vectorIndexes().forEach(index -> store.updateTable(new TableUpdate.AddVectorIndex(name, index)));
     }
 
     private void switchOn(String name, SourceTable source) {
         TableSettings settings = source.definition().settings();
         if (!settings.withStream(StreamSettings.NONE)
                 .withReplication(Replication.NONE)
+                .withVectorIndexes(List.of())
                 .equals(TableSettings.DEFAULT)) {
             store.updateTable(new TableUpdate.Configure(name, settings));
         }

@@ -40,6 +40,7 @@ public record SourceTable(
                 .withName(name)
                 .with(definition.schema(), Map.of())
                 .withSettings(TableSettings.DEFAULT
+                        .withVectorIndexes(settings.vectorIndexes())
                         .withThroughput(throughput == null ? null : throughput.units(), ofIndexes)
                         .withCapacity(CapacitySettings.NONE.withMaxima(
                                 settings.capacity().maxima())));

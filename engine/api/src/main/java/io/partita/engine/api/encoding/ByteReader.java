@@ -198,4 +198,20 @@ public final class ByteReader {
         }
         return list;
     }
+
+    /** Reads again from an earlier position. */
+    void returnTo(int earlier) {
+        position = earlier;
+    }
+
+    /** Reads like {@link #readSignedLong}, but needs no branch to tell one byte from two. That pays where the lengths vary at random. */
+    long readUnevenLong() {
+        if (position + 1 >= limit || (bytes[position] & bytes[position + 1]) < 0) {
+            return readSignedLong();
+        }
+        int goesOn = bytes[position] >> Byte.SIZE;
+        long value = (bytes[position] & 0x7f) | ((bytes[position + 1] << 7) & goesOn);
+        position += 1 - goesOn;
+        return (value >>> 1) ^ -(value & 1);
+    }
 }

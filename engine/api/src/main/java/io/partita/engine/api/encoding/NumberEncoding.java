@@ -30,8 +30,7 @@ final class NumberEncoding {
     static void write(ByteWriter writer, BigDecimal number) {
         int scale = number.scale();
         if (Numbers.isShort(number)) {
-            writer.writeSigned((long) scale << 1);
-            writer.writeSigned(Numbers.digits(number));
+            write(writer, Numbers.digits(number), scale);
         } else {
             writer.writeSigned(((long) scale << 1) | 1);
             writer.writeBytes(number.unscaledValue().toByteArray());
@@ -83,5 +82,10 @@ final class NumberEncoding {
             throw reader.corrupt("a number in it has " + digits.length + " bytes of digits");
         }
         return new BigDecimal(new BigInteger(digits), (int) scale);
+    }
+
+    static void write(ByteWriter writer, long digits, int scale) {
+        writer.writeSigned((long) scale << 1);
+        writer.writeSigned(digits);
     }
 }

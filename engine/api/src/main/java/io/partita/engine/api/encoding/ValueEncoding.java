@@ -11,12 +11,14 @@ import io.partita.engine.api.item.AttributeValue.NumberSetValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.NumberList;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One value: its type in a byte, and then
@@ -48,6 +50,9 @@ public final class ValueEncoding {
 
     /** The most elements for which there is room before any has been read, because a count may be damaged. */
     private static final int ROOM = 1_024;
+
+    /** A list of so many numbers is probably a vector. */
+    private static final int LONG_LIST = 64;
 
     private ValueEncoding() {}
 
@@ -113,6 +118,13 @@ public final class ValueEncoding {
 
     private static void writeList(ByteWriter writer, List<AttributeValue> elements, int depth) {
         writer.writeVariable(elements.size());
+        if (elements instanceof NumberList numbers) {
+            for (int i = 0; i < numbers.size(); i++) {
+                writer.writeByte(NUMBER);
+                NumberEncoding.write(writer, numbers.digits(i), numbers.scale(i));
+            }
+            return;
+        }
         for (AttributeValue element : elements) {
             write(writer, element, depth);
         }
@@ -202,11 +214,32 @@ public final class ValueEncoding {
     private static AttributeValue readList(ByteReader reader, int depth) {
         int count = reader.readCount();
         checkDepth(reader, depth);
+        NumberList numbers = count < LONG_LIST ? null : readShortNumbers(reader, count);
+        if (numbers != null) {
+            return AttributeValue.of(numbers);
+        }
         List<AttributeValue> elements = new ArrayList<>(Math.min(count, ROOM));
         for (int i = 0; i < count; i++) {
             elements.add(read(reader, depth + 1));
         }
         return AttributeValue.of(elements);
+    }
+
+    /** Returns null, and reads nothing, unless all elements are numbers whose digits fit a long. */
+    private static @Nullable NumberList readShortNumbers(ByteReader reader, int count) {
+        int start = reader.position();
+        long[] digits = new long[count];
+        byte[] scales = new byte[count];
+        for (int i = 0; i < count; i++) {
+            long scaleAndForm = reader.readByte() == NUMBER ? reader.readSignedLong() : 1;
+            if ((scaleAndForm & 1) != 0 || Math.abs(scaleAndForm >> 1) > NumberList.MAX_SCALE) {
+                reader.returnTo(start);
+                return null;
+            }
+            scales[i] = (byte) (scaleAndForm >> 1);
+            digits[i] = reader.readUnevenLong();
+        }
+        return new NumberList(digits, scales);
     }
 
     private static void checkDepth(ByteReader reader, int depth) {

@@ -167,7 +167,7 @@ public sealed interface AttributeValue {
     /** A list of values of any types. */
     record ListValue(List<AttributeValue> elements) implements AttributeValue {
         public ListValue {
-            elements = Collections.unmodifiableList(elements);
+            elements = elements instanceof NumberList ? elements : Collections.unmodifiableList(elements);
         }
 
         @Override

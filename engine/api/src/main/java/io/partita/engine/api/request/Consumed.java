@@ -28,8 +28,18 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
 
     public static final Consumed NOTHING = new Consumed(0, 0, List.of());
 
-    /** What the table had of it is what the indexes had not. */
-    public record IndexUnits(String index, double readUnits, double writeUnits) {}
+    /**
+     * What the table had of it is what the indexes had not.
+     *
+     * @param vectorBytes written to a vector index, which is billed by them and has no units
+     */
+    public record IndexUnits(String index, double readUnits, double writeUnits, double vectorBytes) {
+
+        /** Of a secondary index. */
+        public IndexUnits(String index, double readUnits, double writeUnits) {
+            this(index, readUnits, writeUnits, 0);
+        }
+    }
 
     public Consumed {
         indexes = List.copyOf(indexes);
@@ -89,7 +99,8 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
                         new IndexUnits(
                                 units.index(),
                                 before.readUnits() + units.readUnits(),
-                                before.writeUnits() + units.writeUnits()));
+                                before.writeUnits() + units.writeUnits(),
+                                before.vectorBytes() + units.vectorBytes()));
             }
         }
         return sum;
@@ -115,7 +126,10 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
                         count * writeUnits,
                         indexes.stream()
                                 .map(each -> new IndexUnits(
-                                        each.index(), count * each.readUnits(), count * each.writeUnits()))
+                                        each.index(),
+                                        count * each.readUnits(),
+                                        count * each.writeUnits(),
+                                        count * each.vectorBytes()))
                                 .toList(),
                         new Saved(count * saved.hits(), count * saved.readUnits()));
     }

@@ -10,6 +10,7 @@ import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.VectorIndex;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,11 @@ public sealed interface TableUpdate {
 
     /** Drops a global index. */
     record DropIndex(String table, String index) implements TableUpdate {}
+
+    /** Adds a vector index, and fills it while reads and writes go on. Items whose vectors do not fit are left out. */
+    record AddVectorIndex(String table, VectorIndex index) implements TableUpdate {}
+
+    record DropVectorIndex(String table, String index) implements TableUpdate {}
 
     /** Removes all items at once, with the entries of all indexes; everything else stays. Refused while the table has a stream. */
     record Truncate(String table) implements TableUpdate {}

@@ -34,6 +34,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -110,6 +112,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public Page query(QueryRequest request) {
         return store.query(prefix.stored(request));
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return store.search(request.withTable(prefix.stored(request.table())));
     }
 
     @Override

@@ -66,8 +66,7 @@ public record TablePrefix(String text) {
                 table.created(),
                 table.size(),
                 table.indexes(),
-                table.schemaStatus(),
-                table.vectorIndexes());
+                table.schemaStatus());
     }
 
     public List<Lock> stored(List<Lock> locks) {
@@ -143,6 +142,10 @@ public record TablePrefix(String text) {
             return new TableUpdate.AddIndex(table, add.index(), add.capacity());
         } else if (update instanceof TableUpdate.DropIndex drop) {
             return new TableUpdate.DropIndex(table, drop.index());
+        } else if (update instanceof TableUpdate.AddVectorIndex add) {
+            return new TableUpdate.AddVectorIndex(table, add.index());
+        } else if (update instanceof TableUpdate.DropVectorIndex drop) {
+            return new TableUpdate.DropVectorIndex(table, drop.index());
         } else if (update instanceof TableUpdate.Truncate) {
             return new TableUpdate.Truncate(table);
         } else if (update instanceof TableUpdate.Redefine redefine) {

@@ -106,7 +106,10 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
     /** The same table with the new names in its key and its indexes. */
     public TableDefinition apply(TableDefinition table) {
         return table.withKey(apply(table.key()))
-                .withIndexes(table.indexes().stream().map(this::apply).toList());
+                .withIndexes(table.indexes().stream().map(this::apply).toList())
+                .withVectorIndexes(table.vectorIndexes().stream()
+                        .map(index -> index.renaming(this::nameOf))
+                        .toList());
     }
 
     private KeySchema apply(KeySchema key) {

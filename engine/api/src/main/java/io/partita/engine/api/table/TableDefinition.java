@@ -2,6 +2,7 @@ package io.partita.engine.api.table;
 
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.item.AttributeValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,29 @@ public record TableDefinition(
             }
         }
         return Optional.empty();
+    }
+
+    public List<VectorIndex> vectorIndexes() {
+        return settings.vectorIndexes();
+    }
+
+    /** The vector index of exactly this name. */
+    public Optional<VectorIndex> vectorIndex(String indexName) {
+        return vectorIndexes().stream()
+                .filter(index -> index.name().equals(indexName))
+                .findFirst();
+    }
+
+    public TableDefinition withVectorIndexes(List<VectorIndex> newIndexes) {
+        return withSettings(settings.withVectorIndexes(newIndexes));
+    }
+
+    /** The attributes of all keys and search schemas, some of them repeatedly. The protocol lists them in AttributeDefinitions. */
+    public List<KeySchema.KeyAttribute> definedAttributes() {
+        List<KeySchema.KeyAttribute> attributes = new ArrayList<>(key.attributes());
+        indexes.forEach(index -> attributes.addAll(index.key().attributes()));
+        vectorIndexes().forEach(index -> attributes.addAll(index.searchSchema()));
+        return attributes;
     }
 
     /** The attributes that an index adds to the primary key; empty if there is no index of this name. */

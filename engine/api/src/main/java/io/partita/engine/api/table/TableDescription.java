@@ -1,7 +1,6 @@
 package io.partita.engine.api.table;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param version changes whenever the definition or a status changes; plans made for another version are stale
  * @param created when the table was made
  * @param size items and bytes; an estimate that a store may refresh seldom
- * @param indexes what there is to say of each index, by name
+ * @param indexes what there is to say of each index and vector index, by name
  * @param schemaStatus the version of the schema record in the definition
- * @param vectorIndexes those of a table at an endpoint; they are no part of the definition
  */
 public record TableDescription(
         TableDefinition definition,
@@ -24,20 +22,7 @@ public record TableDescription(
         Instant created,
         Size size,
         Map<String, IndexDescription> indexes,
-        SchemaStatus schemaStatus,
-        List<VectorIndex> vectorIndexes) {
-
-    /** A description without vector indexes. */
-    public TableDescription(
-            TableDefinition definition,
-            Status status,
-            long version,
-            Instant created,
-            Size size,
-            Map<String, IndexDescription> indexes,
-            SchemaStatus schemaStatus) {
-        this(definition, status, version, created, size, indexes, schemaStatus, List.of());
-    }
+        SchemaStatus schemaStatus) {
 
     /** A description without the schema record. */
     public TableDescription(
@@ -52,7 +37,6 @@ public record TableDescription(
 
     public TableDescription {
         indexes = Map.copyOf(indexes);
-        vectorIndexes = List.copyOf(vectorIndexes);
     }
 
     public String name() {

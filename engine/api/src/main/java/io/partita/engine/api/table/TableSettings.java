@@ -5,6 +5,8 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param policies by the label of a stream, or {@link ResourcePolicy#OF_TABLE}; later only {@code TableUpdate.SetPolicy} changes them
  * @param replication a new table has none; only {@code TableUpdate.AddReplica} and {@code TableUpdate.DropReplica} change it
  * @param conversions only the engine knows them, and only {@code TableUpdate.Alter} adds one
+ * @param vectorIndexes later only {@code TableUpdate.AddVectorIndex} and {@code TableUpdate.DropVectorIndex} change them
  */
 public record TableSettings(
         @Nullable Throughput throughput,
@@ -30,13 +33,41 @@ public record TableSettings(
         CapacitySettings capacity,
         Map<String, ResourcePolicy> policies,
         Replication replication,
-        ConversionHistory conversions) {
+        ConversionHistory conversions,
+        List<VectorIndex> vectorIndexes) {
     /** Paid for by the request, and nothing else. */
     public static final TableSettings DEFAULT = new TableSettings(null, Map.of(), false, false);
 
     public TableSettings {
         indexThroughput = Map.copyOf(indexThroughput);
         policies = Map.copyOf(policies);
+        vectorIndexes = vectorIndexes.stream()
+                .sorted(Comparator.comparing(VectorIndex::name))
+                .toList();
+    }
+
+    /** Without vector indexes. */
+    public TableSettings(
+            @Nullable Throughput throughput,
+            Map<String, Throughput> indexThroughput,
+            boolean deletionProtected,
+            boolean infrequentAccess,
+            StreamSettings stream,
+            CapacitySettings capacity,
+            Map<String, ResourcePolicy> policies,
+            Replication replication,
+            ConversionHistory conversions) {
+        this(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication,
+                conversions,
+                List.of());
     }
 
     /** Of a table that lies in one region. */
@@ -137,7 +168,8 @@ public record TableSettings(
                 capacity,
                 policies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withDeletionProtected(boolean newDeletionProtected) {
@@ -150,7 +182,8 @@ public record TableSettings(
                 capacity,
                 policies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withInfrequentAccess(boolean newInfrequentAccess) {
@@ -163,7 +196,8 @@ public record TableSettings(
                 capacity,
                 policies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withStream(StreamSettings newStream) {
@@ -176,7 +210,8 @@ public record TableSettings(
                 capacity,
                 policies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withCapacity(CapacitySettings newCapacity) {
@@ -189,7 +224,8 @@ public record TableSettings(
                 newCapacity,
                 policies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withPolicies(Map<String, ResourcePolicy> newPolicies) {
@@ -202,7 +238,8 @@ public record TableSettings(
                 capacity,
                 newPolicies,
                 replication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withReplication(Replication newReplication) {
@@ -215,7 +252,8 @@ public record TableSettings(
                 capacity,
                 policies,
                 newReplication,
-                conversions);
+                conversions,
+                vectorIndexes);
     }
 
     public TableSettings withConversions(ConversionHistory newConversions) {
@@ -228,7 +266,22 @@ public record TableSettings(
                 capacity,
                 policies,
                 replication,
-                newConversions);
+                newConversions,
+                vectorIndexes);
+    }
+
+    public TableSettings withVectorIndexes(List<VectorIndex> newIndexes) {
+        return new TableSettings(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication,
+                conversions,
+                newIndexes);
     }
 
     /** The units of a global index or of {@link Dimension#TABLE}; null on demand. An index without units of its own has as many as its table. */

@@ -12,6 +12,7 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.item.NumberList;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
@@ -46,6 +47,7 @@ public final class ItemValidation {
         for (IndexDefinition index : table.indexes()) {
             checkIndexKey(table, index, item);
         }
+        VectorValidation.check(table, item, name -> true);
         checkSize(table, item, "Item size has exceeded the maximum allowed size");
     }
 
@@ -159,7 +161,8 @@ public final class ItemValidation {
                 checkName(entry.getKey());
                 checkLevels(entry.getValue(), level + 1);
             }
-        } else if (value instanceof ListValue list) {
+        } else if (value instanceof ListValue list
+                && (level == MAX_LEVELS || !(list.elements() instanceof NumberList))) {
             for (AttributeValue element : list.elements()) {
                 checkLevels(element, level + 1);
             }
@@ -266,7 +269,7 @@ public final class ItemValidation {
     }
 
     /** A row of a SQL table may have held NULL since before the index was created. */
-    private static boolean isAbsent(TableDefinition table, @Nullable AttributeValue value) {
+    static boolean isAbsent(TableDefinition table, @Nullable AttributeValue value) {
         return value == null || (value.type() == AttributeType.NULL && table.takesAnyIndexKeys());
     }
 }

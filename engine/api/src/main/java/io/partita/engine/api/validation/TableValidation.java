@@ -11,6 +11,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.VectorIndex;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -66,6 +67,13 @@ public final class TableValidation {
                 throw StoreException.validation(INVALID + "Duplicate index name: " + index.name());
             }
         }
+        for (VectorIndex index : table.vectorIndexes()) {
+            checkIndexName(index.name());
+            if (!names.add(index.name())) {
+                throw StoreException.validation(INVALID + "Duplicate index name: " + index.name());
+            }
+        }
+        VectorValidation.check(table);
         checkCounts(table);
         checkTypes(table);
         check(table.schema());
@@ -215,10 +223,7 @@ public final class TableValidation {
     /** A key attribute has one type in the table and all its indexes, and a declared column agrees. */
     private static void checkTypes(TableDefinition table) {
         Map<String, AttributeType> types = new HashMap<>();
-        table.key().attributes().forEach(attribute -> checkType(types, attribute));
-        for (IndexDefinition index : table.indexes()) {
-            index.key().attributes().forEach(attribute -> checkType(types, attribute));
-        }
+        table.definedAttributes().forEach(attribute -> checkType(types, attribute));
         Set<String> columns = new HashSet<>();
         for (ColumnDefinition column : table.columns()) {
             if (!columns.add(column.name())) {

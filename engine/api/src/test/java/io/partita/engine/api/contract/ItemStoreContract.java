@@ -26,6 +26,7 @@ public abstract class ItemStoreContract
                 LocalIndexContract,
                 GlobalIndexContract,
                 OrderedContract,
+                VectorContract,
                 CapacityContract,
                 TransactionContract,
                 SnapshotContract,

@@ -8,6 +8,8 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.CommandEncoding;
@@ -22,6 +24,7 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReadCheck;
@@ -215,6 +218,16 @@ final class RemoteReplica implements ReplicaSet {
     @Override
     public List<JournalBacklog> journals() {
         return ask(new ReplicaSetRequest.Journals(replicaSetId), JournalBacklog::decode);
+    }
+
+    @Override
+    public SearchResponse search(RangeSearch search) {
+        return ask(new ReplicaSetRequest.SearchVectors(replicaSetId, search), SearchEncoding::decodeResponse);
+    }
+
+    @Override
+    public Map<String, TableDescription.IndexDescription> vectorStates(int table) {
+        return ask(new ReplicaSetRequest.VectorStates(replicaSetId, table), SearchEncoding::decodeStates);
     }
 
     @Override

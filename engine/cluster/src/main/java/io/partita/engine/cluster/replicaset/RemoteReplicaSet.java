@@ -7,6 +7,8 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
@@ -18,6 +20,7 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReadCheck;
@@ -255,6 +258,16 @@ public final class RemoteReplicaSet implements ReplicaSet {
     @Override
     public List<JournalBacklog> journals() {
         return read(true, asked -> members.replica(asked).journals());
+    }
+
+    @Override
+    public SearchResponse search(RangeSearch search) {
+        return read(true, asked -> members.replica(asked).search(search));
+    }
+
+    @Override
+    public Map<String, TableDescription.IndexDescription> vectorStates(int table) {
+        return read(true, asked -> members.replica(asked).vectorStates(table));
     }
 
     @Override

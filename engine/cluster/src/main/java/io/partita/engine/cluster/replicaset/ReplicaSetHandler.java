@@ -202,6 +202,10 @@ public final class ReplicaSetHandler implements MessageHandler {
         } else if (request instanceof ReplicaSetRequest.LockAndRead locks) {
             requireLeading(locks);
             return encode(set.lockAndRead(locks.request(), locks.storageKeys()));
+        } else if (request instanceof ReplicaSetRequest.SearchVectors search) {
+            return SearchEncoding.encode(set.search(search.search()));
+        } else if (request instanceof ReplicaSetRequest.VectorStates states) {
+            return SearchEncoding.encode(set.vectorStates(states.table()));
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {

@@ -7,6 +7,7 @@ import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.List;
@@ -92,6 +93,12 @@ sealed interface ReplicaSetRequest {
 
     /** For changes of a journal. */
     record ReadJournal(int replicaSetId, KeyRange range) implements ReplicaSetRequest {}
+
+    /** For the items that are nearest to a vector; of the leader. */
+    record SearchVectors(int replicaSetId, RangeSearch search) implements ReplicaSetRequest {}
+
+    /** For the states of the vector indexes of a table; of the leader. */
+    record VectorStates(int replicaSetId, int table) implements ReplicaSetRequest {}
 
     /** For sizes. */
     record Sizes(int replicaSetId, int table) implements ReplicaSetRequest {}

@@ -26,7 +26,7 @@ import java.util.List;
  *
  * <pre>
  * version   1 byte, 0x01
- * kind      1 byte, from 0x5a to 0x6f, which no other requests between processes have
+ * kind      1 byte, from 0x57 to 0x6f, which no other requests between processes have
  * set       its id
  * propose         number of commands; of each its length and bytes
  * rest            ticket
@@ -44,6 +44,8 @@ import java.util.List;
  * indexed position   id of the table; 1 byte: whether to catch up
  * check           as {@link ReadCheck} has it; number and ids of the sets to witness
  * witnessed       host, port and term of the member; length and bytes of the whole request
+ * search          as {@link SearchEncoding} has it
+ * vector states   id of the table
  * leader, term    nothing
  * </pre>
  */
@@ -51,6 +53,8 @@ final class ReplicaSetRequestEncoding {
     private static final int VERSION = 1;
 
     private static final int FIRST_KIND = 0x60;
+    private static final int VECTOR_STATES = FIRST_KIND - 9;
+    private static final int SEARCH_VECTORS = FIRST_KIND - 8;
     private static final int LOCK_AND_READ = FIRST_KIND - 7;
     private static final int TERM = FIRST_KIND - 6;
     private static final int WITNESSED = FIRST_KIND - 5;
@@ -82,7 +86,7 @@ final class ReplicaSetRequestEncoding {
 
     /** Whether some bytes are, by their kind, a request to a set. */
     static boolean isOne(byte[] bytes) {
-        return bytes.length > 1 && bytes[1] >= LOCK_AND_READ && bytes[1] <= LAST_KIND;
+        return bytes.length > 1 && bytes[1] >= VECTOR_STATES && bytes[1] <= LAST_KIND;
     }
 
     /** Whether some bytes are a witnessed read, or the question to a witness. */
@@ -162,6 +166,12 @@ final class ReplicaSetRequestEncoding {
             return witnessed(witnessed);
         } else if (request instanceof ReplicaSetRequest.Term) {
             return begin(TERM, request.replicaSetId(), 0).toByteArray();
+        } else if (request instanceof ReplicaSetRequest.SearchVectors search) {
+            ByteWriter writer = begin(SEARCH_VECTORS, search.replicaSetId(), ROOM);
+            SearchEncoding.write(writer, search.search());
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.VectorStates states) {
+            return number(VECTOR_STATES, request, states.table());
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -260,6 +270,8 @@ final class ReplicaSetRequestEncoding {
                 new ReplicaSetRequest.LockAndRead(
                         replicaSetId, LockRequest.decode(reader.readBytes()), reader.readList());
             case STEP_LOCKS -> new ReplicaSetRequest.StepLocks(replicaSetId, LockRequest.decode(reader.readBytes()));
+            case SEARCH_VECTORS -> new ReplicaSetRequest.SearchVectors(replicaSetId, SearchEncoding.readSearch(reader));
+            case VECTOR_STATES -> new ReplicaSetRequest.VectorStates(replicaSetId, reader.readVariableInt());
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

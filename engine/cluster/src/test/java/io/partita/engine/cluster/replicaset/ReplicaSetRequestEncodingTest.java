@@ -13,6 +13,7 @@ import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Items;
@@ -32,6 +33,7 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replicaset.ReadCheck;
@@ -123,6 +125,14 @@ class ReplicaSetRequestEncodingTest {
                     List.of(6, 300)),
             new ReplicaSetRequest.Witnessed(new HostAndPort("host", 8_000), 12, new Items(3, List.of(KEY), true)),
             new ReplicaSetRequest.Term(6),
+            new ReplicaSetRequest.SearchVectors(
+                    6,
+                    new RangeSearch(
+                            80,
+                            KeyRanges.of(PAGE.ranges()),
+                            SearchRequest.of("things", "near", new float[] {1.5f, -2}, 10)
+                                    .where(Samples.equal("v", 1)))),
+            new ReplicaSetRequest.VectorStates(6, 80),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

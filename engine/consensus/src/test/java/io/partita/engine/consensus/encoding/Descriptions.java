@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Records as text that is the same if and only if their content is, arrays included. */
 final class Descriptions {
-    /** Without ordered keys, a record has the text that the files of earlier releases have for it. */
-    private static final Set<String> UNORDERED = Set.of("ordered=false", "nullable={}", "skipsNulls=false");
+    /** Without ordered keys and vector indexes, a record has the text that the files of earlier releases have for it. */
+    private static final Set<String> UNORDERED =
+            Set.of("ordered=false", "nullable={}", "skipsNulls=false", "vectorIndexes=[]");
 
     private Descriptions() {}
 

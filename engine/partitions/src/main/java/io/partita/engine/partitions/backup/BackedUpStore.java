@@ -129,7 +129,9 @@ public final class BackedUpStore extends ReadThroughStore {
         return update instanceof TableUpdate.Alter
                 || update instanceof TableUpdate.Redefine
                 || update instanceof TableUpdate.AddIndex
-                || update instanceof TableUpdate.DropIndex;
+                || update instanceof TableUpdate.DropIndex
+                || update instanceof TableUpdate.AddVectorIndex
+                || update instanceof TableUpdate.DropVectorIndex;
     }
 
     private void beforeChange(@Nullable Table table) {

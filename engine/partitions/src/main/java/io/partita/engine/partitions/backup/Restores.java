@@ -100,7 +100,7 @@ final class Restores implements JobWork {
             return today;
         }
         TableDefinition table = today.withKey(past.key()).withIndexes(past.indexes());
-        TableSettings settings = today.settings();
+        TableSettings settings = today.settings().withVectorIndexes(past.vectorIndexes());
         TableSettings.Throughput ofTable = settings.throughput();
         Map<String, TableSettings.Throughput> ofIndexes = past.indexes().stream()
                 .filter(index -> ofTable != null && index.isGlobal())

@@ -111,7 +111,8 @@ public record ForkChanges(Catalog catalog) {
         for (ConversionHistory.Dated later : fork.conversions().after(conversions.generation())) {
             conversions = conversions.and(later.conversion(), Instant.EPOCH.plus(commitTime, ChronoUnit.MICROS));
         }
-        TableSettings settings = origin.definition().settings().withConversions(conversions);
+        TableSettings settings =
+                origin.definition().settings().withConversions(conversions).withVectorIndexes(own.vectorIndexes());
         for (Index index : origin.globalIndexes()) {
             settings = fork.index(index.name()) == null ? CapacityRules.withoutIndex(settings, index.name()) : settings;
         }

@@ -14,6 +14,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.api.table.ThroughputChanges;
+import io.partita.engine.api.table.VectorIndexEncoding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,10 @@ final class SettingsEncoding {
         }
         if (settings.conversions().generation() > 0) {
             document.put("conversions", settings.conversions().encode());
+        }
+        if (!settings.vectorIndexes().isEmpty()) {
+            document.put(
+                    "vectorIndexes", DefinitionEncoding.list(settings.vectorIndexes(), VectorIndexEncoding::encode));
         }
         Replication replication = settings.replication();
         if (replication.isGlobal()) {
@@ -115,6 +120,11 @@ final class SettingsEncoding {
         }
         if (document.has("conversions")) {
             settings = settings.withConversions(ConversionHistory.decode(document.documents("conversions")));
+        }
+        if (document.has("vectorIndexes")) {
+            settings = settings.withVectorIndexes(document.documents("vectorIndexes").stream()
+                    .map(VectorIndexEncoding::decode)
+                    .toList());
         }
         if (document.has("replication")) {
             settings = settings.withReplication(decodeReplication(document.document("replication")));

@@ -65,7 +65,10 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
         boolean throttles = location instanceof StoreLocation.Directory directory
                 ? directory.throttles()
                 : location.equals(new StoreLocation.Memory(true));
-        return withArchive(location, throttles ? options.withCapacity(CapacityOptions.THROTTLING) : options);
+        EmbeddedOptions placed = location instanceof StoreLocation.Directory directory
+                ? options.withGraphs(directory.path().resolve("vectors"))
+                : options;
+        return withArchive(location, throttles ? placed.withCapacity(CapacityOptions.THROTTLING) : placed);
     }
 
     private static EmbeddedOptions withArchive(StoreLocation location, EmbeddedOptions options) {

@@ -4,7 +4,9 @@ import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.storage.StoreBudget;
+import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an embedded store behaves. Start from {@link #DEFAULT}.
@@ -19,6 +21,7 @@ import java.time.Duration;
  * @param archive without an object store, that of a directory is its folder {@code archive}
  * @param defersIndexes whether all changes reach global indexes after their commit, as in a cluster. It is for tests of stores
  *     that are never opened without it, because it also stores all guards
+ * @param graphs the directory for the graphs of vector indexes, or null to keep them on the heap
  */
 public record EmbeddedOptions(
         int partitionsPerTable,
@@ -28,7 +31,8 @@ public record EmbeddedOptions(
         StoreBudget budget,
         ArchiveOptions archive,
         CapacityOptions capacity,
-        boolean defersIndexes) {
+        boolean defersIndexes,
+        @Nullable Path graphs) {
     private static final int MAX_PARTITIONS = 64;
 
     /** 4 partitions, 1 s for reads of global indexes, 10,000 changes of backlog, 1 s for writes held back. */
@@ -40,7 +44,8 @@ public record EmbeddedOptions(
             StoreBudget.DEFAULT,
             ArchiveOptions.DEFAULT,
             CapacityOptions.OFF,
-            false);
+            false,
+            null);
 
     public EmbeddedOptions {
         if (partitionsPerTable < 1 || partitionsPerTable > MAX_PARTITIONS) {
@@ -57,22 +62,30 @@ public record EmbeddedOptions(
 
     public EmbeddedOptions withPartitionsPerTable(int count) {
         return new EmbeddedOptions(
-                count, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, defersIndexes);
+                count, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, defersIndexes, graphs);
     }
 
     public EmbeddedOptions withIndexWait(Duration wait) {
         return new EmbeddedOptions(
-                partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive, capacity, defersIndexes);
+                partitionsPerTable,
+                wait,
+                maxIndexBacklog,
+                backlogWait,
+                budget,
+                archive,
+                capacity,
+                defersIndexes,
+                graphs);
     }
 
     public EmbeddedOptions withBacklog(int maxChanges, Duration wait) {
         return new EmbeddedOptions(
-                partitionsPerTable, indexWait, maxChanges, wait, budget, archive, capacity, defersIndexes);
+                partitionsPerTable, indexWait, maxChanges, wait, budget, archive, capacity, defersIndexes, graphs);
     }
 
     public EmbeddedOptions withDeferredIndexes() {
         return new EmbeddedOptions(
-                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, true);
+                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, true, graphs);
     }
 
     public EmbeddedOptions withBudget(StoreBudget newBudget) {
@@ -84,7 +97,8 @@ public record EmbeddedOptions(
                 newBudget,
                 archive,
                 capacity,
-                defersIndexes);
+                defersIndexes,
+                graphs);
     }
 
     public EmbeddedOptions withArchive(ArchiveOptions newArchive) {
@@ -96,7 +110,8 @@ public record EmbeddedOptions(
                 budget,
                 newArchive,
                 capacity,
-                defersIndexes);
+                defersIndexes,
+                graphs);
     }
 
     public EmbeddedOptions withCapacity(CapacityOptions newCapacity) {
@@ -108,6 +123,20 @@ public record EmbeddedOptions(
                 budget,
                 archive,
                 newCapacity,
-                defersIndexes);
+                defersIndexes,
+                graphs);
+    }
+
+    EmbeddedOptions withGraphs(Path directory) {
+        return new EmbeddedOptions(
+                partitionsPerTable,
+                indexWait,
+                maxIndexBacklog,
+                backlogWait,
+                budget,
+                archive,
+                capacity,
+                defersIndexes,
+                directory);
     }
 }

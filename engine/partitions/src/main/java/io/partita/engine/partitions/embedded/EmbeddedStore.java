@@ -50,6 +50,7 @@ import io.partita.engine.partitions.upkeep.GuardSweep;
 import io.partita.engine.partitions.upkeep.LinkRebuild;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.vectors.DerivedGraphs;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -87,6 +88,7 @@ public final class EmbeddedStore implements CatalogChanges {
 
     private final IndexMaintenance maintenance;
 
+    private final DerivedGraphs graphs;
     private final Replica replica;
     private final Participants participants;
     private final HeldViews views;
@@ -114,6 +116,10 @@ public final class EmbeddedStore implements CatalogChanges {
             boolean readOnly) {
         this.replica = options.defersIndexes() ? Replica.open(ordered, SET) : Replica.openAlone(ordered);
         this.ordered = ordered;
+        this.graphs = new DerivedGraphs(options.graphs(), DerivedGraphs::daemon);
+        if (!readOnly) {
+            replica.vectors().derive(graphs, replica.catalog());
+        }
         // One process can count its transactions, from a number that differs after a restart.
         this.transactionNumbers = new AtomicLong(replica.appliedIndex());
         this.background = background;
@@ -369,7 +375,9 @@ public final class EmbeddedStore implements CatalogChanges {
                 : change instanceof CatalogCommand.CreateTable create ? create.definition() : null;
         if (change instanceof CatalogCommand.ForkCommand
                 || (defined != null
-                        && (ForkName.isFork(defined.name()) || defined.tags().containsKey(LinkIndexes.OPTION)))) {
+                        && (ForkName.isFork(defined.name())
+                                || defined.tags().containsKey(LinkIndexes.OPTION)
+                                || !defined.vectorIndexes().isEmpty()))) {
             ordered.raiseFormat(OrderedStore.Format.RUNS);
         }
         if (change instanceof CatalogCommand.DropIndex drop) {
@@ -443,6 +451,7 @@ public final class EmbeddedStore implements CatalogChanges {
             }
         }
         group.close();
+        graphs.close();
         views.close();
         ordered.close();
         if (interrupted) {

@@ -58,6 +58,7 @@ import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.partitions.partition.tables.CatalogWriter;
 import io.partita.engine.partitions.partition.tables.DataRemoval;
 import io.partita.engine.partitions.partition.transactions.TransactionWriter;
+import io.partita.engine.partitions.partition.vectors.ReplicaVectors;
 import io.partita.engine.partitions.partition.views.RecentChanges;
 import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.partition.views.ViewSource;
@@ -110,6 +111,7 @@ public final class Replica implements StateMachine {
     private final ClusterWriter clusterWriter;
     private final Measurements measurements;
     private final LayerFolding folding;
+    private final ReplicaVectors vectors;
     private final ItemVersions versions = new ItemVersions();
 
     /** Whether the batch is a step of the folding, which changes nothing that a reader sees. */
@@ -139,6 +141,7 @@ public final class Replica implements StateMachine {
         this.changes = ChangeLog.read(store, partitionsOf(committed, replicaSetId));
         this.guards = new StagedGuards(catalog, writes, changes, isAlone);
         this.reader = new PartitionReader(store, guards::committed, catalog::committed);
+        this.vectors = new ReplicaVectors(store);
         this.prepared = PreparedItems.read(store);
         this.shares = Shares.read(store);
         ByteBuffer applied =
@@ -327,6 +330,10 @@ public final class Replica implements StateMachine {
         return views.open(ranges);
     }
 
+    public ReplicaVectors vectors() {
+        return vectors;
+    }
+
     public RecentChanges recent() {
         return recent;
     }
@@ -490,6 +497,7 @@ public final class Replica implements StateMachine {
             if (isFolding) {
                 writes.clear();
             }
+            vectors.committed(writes.batch());
             views.record(index, writes, shares.stagedPieces());
             // A new catalog may change what is hosted here. Set 0 has items only in a store of one process, which
             // checks no reads.
@@ -531,6 +539,7 @@ public final class Replica implements StateMachine {
         catalog.publish();
         if (otherMetadata) {
             touched().follow(catalog());
+            vectors.follow(catalog());
         }
         // Behind the catalog, so that whoever sees that a partition was split also sees the smaller range.
         statistics.publish();

@@ -5,6 +5,8 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
@@ -30,6 +32,7 @@ import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.ServedRanges;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.ArrayList;
@@ -518,6 +521,28 @@ public final class LocalReplicaSet implements ReplicaSet {
     public List<JournalBacklog> journals() {
         group.readBarrier();
         return JournalBacklog.in(replica.get().store());
+    }
+
+    @Override
+    public SearchResponse search(RangeSearch search) {
+        group.readBarrier();
+        locked.finishCommitted(search.ranges());
+        Replica now = replica.get();
+        Table table = now.catalog().table(search.table());
+        if (table == null) {
+            throw CatalogRefusals.moved();
+        }
+        SearchResponse found = now.vectors().search(table, search);
+        search.ranges().list().forEach(range -> check(now.hosts(range)));
+        return found;
+    }
+
+    @Override
+    public Map<String, TableDescription.IndexDescription> vectorStates(int table) {
+        group.readBarrier();
+        Replica now = replica.get();
+        Table known = now.catalog().table(table);
+        return known == null ? Map.of() : now.vectors().describe(known);
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
@@ -13,6 +15,7 @@ import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -123,6 +126,12 @@ public interface ReplicaSet extends SetReads {
 
     /** Reads a range of a journal, with every write that was acknowledged before the call. */
     JournalPage readJournal(KeyRange range);
+
+    /** Searches a vector index, with every write that was acknowledged before the call. */
+    SearchResponse search(RangeSearch search);
+
+    /** The states of the vector indexes of a table, by their names. An index without a graph is left out. */
+    Map<String, TableDescription.IndexDescription> vectorStates(int table);
 
     /** How much is hosted of a table and of its indexes, by the ids of the table and of the indexes. */
     Map<Integer, Size> sizes(int table);

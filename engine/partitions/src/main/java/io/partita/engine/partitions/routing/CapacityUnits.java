@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Consumed.IndexUnits;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.index.IndexDifference;
@@ -43,8 +44,11 @@ public final class CapacityUnits {
 
     /** Of a write that made one item of another, the indexes included. */
     static Consumed written(Table table, @Nullable Item before, @Nullable Item after) {
-        double units = written(before, after);
-        if (table.indexes().isEmpty()) {
+        List<VectorIndex> vectors = table.definition().vectorIndexes();
+        double units = vectors.isEmpty()
+                ? written(before, after)
+                : ofBytes(Math.max(VectorBytes.ofItem(vectors, before), VectorBytes.ofItem(vectors, after)));
+        if (table.indexes().isEmpty() && vectors.isEmpty()) {
             return Consumed.written(units);
         }
         List<IndexUnits> indexes = new ArrayList<>();
@@ -55,6 +59,12 @@ public final class CapacityUnits {
             if (ofIndex > 0) {
                 indexes.add(new IndexUnits(index.name(), 0, ofIndex));
                 units += ofIndex;
+            }
+        }
+        for (VectorIndex index : vectors) {
+            long bytes = VectorBytes.written(index, table.key(), before, after);
+            if (bytes > 0) {
+                indexes.add(new IndexUnits(index.name(), 0, 0, (double) bytes));
             }
         }
         return new Consumed(0, units, indexes);
@@ -89,7 +99,10 @@ public final class CapacityUnits {
 
     /** Of the item alone. */
     public static double written(@Nullable Item before, @Nullable Item after) {
-        int bytes = Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
+        return ofBytes(Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes()));
+    }
+
+    private static double ofBytes(int bytes) {
         return Math.max(1, roundedUp(bytes, WRITE_UNIT_BYTES));
     }
 

@@ -24,6 +24,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -57,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoutedStore implements ItemStore {
     private final ItemReads itemReads;
     private final PageReads pageReads;
+    private final VectorSearches searches;
     private final ItemWrites itemWrites;
     private final IndependentWrites independentWrites;
     private final TransactionWrites transactionWrites;
@@ -90,6 +93,7 @@ public final class RoutedStore implements ItemStore {
         this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now, coordinator);
         this.itemReads = new ItemReads(named, sets, snapshots);
         this.pageReads = new PageReads(named, sets, snapshots, freshIndexes, coordinator.isAlone());
+        this.searches = new VectorSearches(named, sets);
         this.itemWrites = new ItemWrites(named, proposals);
         this.independentWrites = new IndependentWrites(named, proposals, itemWrites, coordinator.isAlone());
         this.transactionWrites =
@@ -138,6 +142,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public Page query(QueryRequest request) {
         return pageReads.query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return searches.search(request);
     }
 
     @Override

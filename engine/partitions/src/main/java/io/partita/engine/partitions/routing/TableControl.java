@@ -29,6 +29,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.api.validation.VectorValidation;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
@@ -63,6 +64,7 @@ public final class TableControl {
     private final ReplicaSets sets;
     private final InstantSource clock;
     private final int partitionsPerTable;
+    private final VectorIndexControl vectors;
     private volatile boolean closed;
 
     /**
@@ -82,6 +84,7 @@ public final class TableControl {
         this.sets = sets;
         this.clock = clock;
         this.partitionsPerTable = partitionsPerTable;
+        this.vectors = new VectorIndexControl(this, catalog, sets);
     }
 
     RoutedWatch watch() {
@@ -106,6 +109,7 @@ public final class TableControl {
                 declared.settings().policies());
         declared.indexes().forEach(this::checkFeatures);
         checkFeatures(declared.key());
+        vectors.checkFeatures(declared);
         TableDefinition scaled = declared.withSettings(declared.settings()
                 .withStream(StreamSettings.NONE)
                 .withReplication(replication)
@@ -132,6 +136,10 @@ public final class TableControl {
                     table -> CapacityRules.withoutIndex(table.definition().settings(), drop.index())));
         } else if (update instanceof TableUpdate.AddIndex add) {
             addIndex(add);
+        } else if (update instanceof TableUpdate.AddVectorIndex add) {
+            vectors.add(add);
+        } else if (update instanceof TableUpdate.DropVectorIndex drop) {
+            vectors.drop(drop);
         } else if (update instanceof TableUpdate.Truncate truncate) {
             changes.make(new CatalogCommand.TruncateTable(truncate.table()));
         } else if (update instanceof TableUpdate.Redefine redefine) {
@@ -250,6 +258,7 @@ public final class TableControl {
             TableSettings settings = OlderRelease.settings(change.apply(table), catalog.featureLevel());
             boolean differs = !settings.equals(table.definition().settings());
             if (differs) {
+                VectorValidation.check(table.definition().withSettings(settings));
                 replace(table, table.definition().withSettings(settings));
             }
             return differs;
@@ -485,11 +494,11 @@ public final class TableControl {
     TableDescription describe(Table table) {
         checkOpen();
         Map<Integer, Size> sizes = sizes(table);
-        Map<String, IndexDescription> indexes = new HashMap<>();
+        Map<String, IndexDescription> indexes = vectors.describe(table);
         for (Index index : table.indexes()) {
             indexes.put(index.name(), new IndexDescription(index.status(), sizes.getOrDefault(index.id(), Size.ZERO)));
         }
-        boolean updating = table.indexes().stream().anyMatch(index -> index.status() == Status.CREATING);
+        boolean updating = indexes.values().stream().anyMatch(index -> index.status() == Status.CREATING);
         return new TableDescription(
                 table.definition(),
                 updating ? Status.UPDATING : Status.ACTIVE,

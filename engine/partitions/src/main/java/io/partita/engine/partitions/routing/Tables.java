@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -114,6 +115,7 @@ final class Tables {
     static Index index(Table table, String name) {
         Index index = table.index(name);
         if (index == null) {
+            SearchValidation.checkIsNoVectorIndex(table.definition(), name, "Query or Scan");
             throw StoreException.validation("The table does not have the specified index: " + name);
         } else if (index.status() == Status.CREATING) {
             throw StoreException.validation("Cannot read from backfilling global secondary index: " + name);

@@ -1,5 +1,6 @@
 package io.partita.engine.regions.definition;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -12,6 +13,8 @@ import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.VectorIndex;
+import io.partita.engine.api.table.VectorIndexEncoding;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -31,6 +34,7 @@ final class SharedParts {
     private static final String SCHEMA = "schema";
     static final String EXPIRY = "expiry";
     private static final String INDEX = "index/";
+    private static final String VECTOR_INDEX = "vectorIndex/";
 
     /** Precedes the name of an index's part, for the same index with its order. */
     private static final String ORDERED = "ordered/";
@@ -60,6 +64,9 @@ final class SharedParts {
         if (table.timeToLive().attribute() != null) {
             parts.put(EXPIRY, AttributeValue.of(table.timeToLive().attribute()));
         }
+        table.definition()
+                .vectorIndexes()
+                .forEach(index -> parts.put(VECTOR_INDEX + index.name(), VectorIndexEncoding.encode(index)));
         table.globalIndexes()
                 .forEach(index -> parts.put(
                         INDEX + index.name(),
@@ -95,7 +102,7 @@ final class SharedParts {
     }
 
     static boolean canChange(String name) {
-        return name.equals(SCHEMA) || name.equals(EXPIRY) || isIndex(name);
+        return name.equals(SCHEMA) || name.equals(EXPIRY) || isIndex(name) || name.startsWith(VECTOR_INDEX);
     }
 
     static boolean isIndex(String name) {
@@ -107,8 +114,11 @@ final class SharedParts {
         SharedDefinition shared = global.shared();
         TableDefinition base = DefinitionEncoding.decodeTable(item(shared.value(BASE)));
         List<IndexDefinition> indexes = new ArrayList<>(base.indexes());
+        List<VectorIndex> vectors = new ArrayList<>();
         shared.parts().forEach((name, part) -> {
-            if (isIndex(name) && part.value() != null) {
+            if (name.startsWith(VECTOR_INDEX) && part.value() != null) {
+                vectors.add(vectorIndex(part.value()));
+            } else if (isIndex(name) && part.value() != null) {
                 indexes.add(DefinitionEncoding.decodeIndex(item(value(shared, name))));
             }
         });
@@ -116,7 +126,13 @@ final class SharedParts {
                 .withIndexes(indexes)
                 .withSchema(
                         IdentityRanges.with(SchemaEncoding.decode(shared.value(SCHEMA)), number, shared.lastNumber()))
-                .withSettings(base.settings().withStream(StreamSettings.of(StreamView.NEW_AND_OLD_IMAGES)));
+                .withSettings(base.settings()
+                        .withVectorIndexes(vectors)
+                        .withStream(StreamSettings.of(StreamView.NEW_AND_OLD_IMAGES)));
+    }
+
+    private static VectorIndex vectorIndex(AttributeValue part) {
+        return VectorIndexEncoding.decode(new StoredMap(item(part).attributes()));
     }
 
     private static Item item(@Nullable AttributeValue value) {
@@ -142,6 +158,13 @@ final class SharedParts {
             }
             if (value instanceof AttributeValue.StringValue attribute) {
                 updates.add(new TableUpdate.SwitchTimeToLive(table.name(), attribute.value(), true));
+            }
+        } else if (name.startsWith(VECTOR_INDEX)) {
+            table.definition()
+                    .vectorIndex(name.substring(VECTOR_INDEX.length()))
+                    .ifPresent(index -> updates.add(new TableUpdate.DropVectorIndex(table.name(), index.name())));
+            if (value != null) {
+                updates.add(new TableUpdate.AddVectorIndex(table.name(), vectorIndex(value)));
             }
         } else {
             String index = name.substring(INDEX.length());

@@ -32,7 +32,10 @@ final class Bills {
             Object consumed =
                     response.getValueForField("ConsumedCapacity", Object.class).orElse(List.of());
             for (Object each : consumed instanceof List<?> tables ? tables : List.of(consumed)) {
-                bill((ConsumedCapacity) each, WRITES.contains(response.getClass()));
+                // A search has a capacity of another kind, which is no units.
+                if (each instanceof ConsumedCapacity capacity) {
+                    bill(capacity, WRITES.contains(response.getClass()));
+                }
             }
         }
         return answer;

@@ -21,7 +21,6 @@ import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TableSettings;
-import io.partita.engine.api.table.VectorIndex;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescription;
@@ -40,8 +38,6 @@ import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndexDescrip
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
 import software.amazon.awssdk.services.dynamodb.model.ReplicaDescription;
-import software.amazon.awssdk.services.dynamodb.model.SearchSchemaElement;
-import software.amazon.awssdk.services.dynamodb.model.SearchSchemaElementType;
 import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
@@ -68,6 +64,12 @@ public final class Descriptions {
                     new IndexDescription(
                             status(index.indexStatusAsString()), size(index.itemCount(), index.indexSizeBytes())));
         }
+        for (VectorIndexDescription index : wire.vectorIndexes()) {
+            indexes.put(
+                    index.indexName(),
+                    new IndexDescription(
+                            status(index.indexStatusAsString()), size(index.itemCount(), index.indexSizeBytes())));
+        }
         return new TableDescription(
                 definition,
                 statusOfTable(wire),
@@ -75,30 +77,7 @@ public final class Descriptions {
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
                 size(wire.itemCount(), wire.tableSizeBytes()),
                 indexes,
-                declarations.status(),
-                vectorIndexes(wire));
-    }
-
-    static List<VectorIndex> vectorIndexes(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
-        return wire.vectorIndexes().stream().map(Descriptions::vectorIndex).toList();
-    }
-
-    /** The protocol lets an endpoint leave out any member, and no statement on the table should fail for that. */
-    private static VectorIndex vectorIndex(VectorIndexDescription wire) {
-        Map<Boolean, List<String>> byIsKey = wire.searchSchema().stream()
-                .collect(Collectors.partitioningBy(
-                        element -> element.searchSchemaElementType() == SearchSchemaElementType.HASH,
-                        Collectors.mapping(SearchSchemaElement::attributeName, Collectors.toList())));
-        return new VectorIndex(
-                wire.indexName(),
-                wire.vectorAttribute() == null ? "" : wire.vectorAttribute().attributeName(),
-                Objects.requireNonNullElse(wire.dimensions(), 0L),
-                Objects.requireNonNullElse(wire.distanceFunctionAsString(), ""),
-                byIsKey.get(true).stream().findFirst().orElse(null),
-                Set.copyOf(byIsKey.get(false)),
-                wire.projection() == null ? IndexProjection.KEYS_ONLY : projection(wire.projection()),
-                new IndexDescription(
-                        status(wire.indexStatusAsString()), size(wire.itemCount(), wire.indexSizeBytes())));
+                declarations.status());
     }
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
@@ -117,7 +96,11 @@ public final class Descriptions {
                     index.indexName(), Scope.GLOBAL, key(index.keySchema(), types), projection(index.projection())));
         }
         return new TableDefinition(
-                wire.tableName(), key(wire.keySchema(), types), List.of(), indexes, Map.of(), settings(wire));
+                        wire.tableName(), key(wire.keySchema(), types), List.of(), indexes, Map.of(), settings(wire))
+                .withVectorIndexes(wire.vectorIndexes().stream()
+                        .filter(WireVectorIndexes::isKnown)
+                        .map(index -> WireVectorIndexes.of(index, types))
+                        .toList());
     }
 
     private static TableSettings settings(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
@@ -182,7 +165,7 @@ public final class Descriptions {
         return new KeyAttribute(element.attributeName(), type);
     }
 
-    private static IndexProjection projection(Projection wire) {
+    static IndexProjection projection(Projection wire) {
         return switch (wire.projectionType()) {
             case ALL -> IndexProjection.ALL;
             case KEYS_ONLY -> IndexProjection.KEYS_ONLY;
@@ -240,6 +223,7 @@ public final class Descriptions {
                 .append(definition);
         wire.globalSecondaryIndexes()
                 .forEach(index -> all.append(index.indexName()).append(index.indexStatusAsString()));
+        wire.vectorIndexes().forEach(index -> all.append(index.indexName()).append(index.indexStatusAsString()));
         long version = 0xcbf29ce484222325L;
         for (int i = 0; i < all.length(); i++) {
             version = (version ^ all.charAt(i)) * 0x100000001b3L;

@@ -267,6 +267,14 @@ public final class RemoteTableControl {
         } else if (update instanceof TableUpdate.DropIndex drop) {
             send(TableRequests.dropIndex(drop.table(), drop.index()));
             awaitThat(drop.table(), now -> now != null && !now.indexes().containsKey(drop.index()) && isSettled(now));
+        } else if (update instanceof TableUpdate.AddVectorIndex add) {
+            send(WireVectorIndexes.add(Descriptions.definition(describe(nodes, add.table())), add.index()));
+            awaitThat(
+                    add.table(),
+                    now -> now != null && now.indexes().containsKey(add.index().name()) && isSettled(now));
+        } else if (update instanceof TableUpdate.DropVectorIndex drop) {
+            send(WireVectorIndexes.drop(drop));
+            awaitThat(drop.table(), now -> now != null && !now.indexes().containsKey(drop.index()) && isSettled(now));
         } else if (update instanceof TableUpdate.Configure configure) {
             sendEach(configure.table(), now -> TableRequests.configure(now, configure.settings()));
         } else if (update instanceof TableUpdate.Redefine redefine) {

@@ -21,7 +21,10 @@ public final class TableAttachments {
     public static List<String> of(Nodes nodes, String name) {
         TableDescription table = RemoteTableControl.describe(nodes, name);
         List<String> attachments = new ArrayList<>();
-        Descriptions.vectorIndexes(table).forEach(index -> attachments.add(index.words()));
+        table.vectorIndexes().stream()
+                .filter(index -> !WireVectorIndexes.isKnown(index))
+                .forEach(index ->
+                        attachments.add("the vector index \"" + index.indexName() + "\", whose kind is unknown"));
         if (table.sseDescription() != null && table.sseDescription().status() != SSEStatus.DISABLED) {
             attachments.add("an encryption key of KMS");
         }

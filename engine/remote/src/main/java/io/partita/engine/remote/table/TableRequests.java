@@ -67,6 +67,11 @@ final class TableRequests {
         }
         request.localSecondaryIndexes(local.isEmpty() ? null : local);
         request.globalSecondaryIndexes(global.isEmpty() ? null : global);
+        if (!definition.vectorIndexes().isEmpty()) {
+            request.vectorIndexes(definition.vectorIndexes().stream()
+                    .map(WireVectorIndexes::wire)
+                    .toList());
+        }
         if (!tags.isEmpty()) {
             request.tags(wire(tags));
         }
@@ -202,7 +207,7 @@ final class TableRequests {
         return elements;
     }
 
-    private static Projection projection(IndexProjection projection) {
+    static Projection projection(IndexProjection projection) {
         return switch (projection.kind()) {
             case ALL -> Projection.builder().projectionType(ProjectionType.ALL).build();
             case KEYS_ONLY ->
@@ -215,10 +220,11 @@ final class TableRequests {
         };
     }
 
-    private static List<AttributeDefinition> attributes(TableDefinition definition) {
+    static List<AttributeDefinition> attributes(TableDefinition definition) {
         Map<String, AttributeDefinition> attributes = new LinkedHashMap<>();
-        add(attributes, definition.key());
-        definition.indexes().forEach(index -> add(attributes, index.key()));
+        definition
+                .definedAttributes()
+                .forEach(attribute -> add(attributes, new KeySchema(List.of(attribute), List.of())));
         return List.copyOf(attributes.values());
     }
 

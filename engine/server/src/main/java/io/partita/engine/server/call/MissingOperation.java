@@ -37,8 +37,7 @@ public record MissingOperation(String name, String feature) implements Operation
                                 "StartBulkPutItems",
                                 "CancelBulkOperation",
                                 "DescribeBulkOperation",
-                                "ListBulkOperations"),
-                        of("vector indexes", "SearchVectors"))
+                                "ListBulkOperations"))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -93,6 +93,18 @@ public final class CapacityWriter {
         writeUnits(json, "Table", read, written);
         writeIndexes(json, "LocalSecondaryIndexes", table, consumed.indexes(), IndexDefinition.Scope.LOCAL);
         writeIndexes(json, "GlobalSecondaryIndexes", table, consumed.indexes(), IndexDefinition.Scope.GLOBAL);
+        List<IndexUnits> vectors = consumed.indexes().stream()
+                .filter(index -> index.vectorBytes() > 0)
+                .toList();
+        if (!vectors.isEmpty()) {
+            json.writeObjectFieldStart("VectorIndexes");
+            for (IndexUnits index : vectors) {
+                json.writeObjectFieldStart(index.index());
+                json.writeNumberField("VectorWriteRequestBytes", index.vectorBytes());
+                json.writeEndObject();
+            }
+            json.writeEndObject();
+        }
     }
 
     private void writeIndexes(

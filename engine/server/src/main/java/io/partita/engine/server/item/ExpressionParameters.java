@@ -145,6 +145,13 @@ final class ExpressionParameters {
         return text == null ? older.condition() : expressions().condition(ItemMembers.CONDITION.name(), text);
     }
 
+    /** The condition in a member that has no older form, or null if there is none. */
+    @Nullable
+    Condition condition(Member<String> member) {
+        String text = request.get(member);
+        return text == null ? null : expressions().condition(member.name(), text);
+    }
+
     /**
      * The filter of a read, or null if there is none.
      *

@@ -22,6 +22,7 @@ public final class ItemOperations {
                 new BatchGetItem(store, tables),
                 new BatchWriteItem(store, tables),
                 new QueryOperation(store, tables, false),
+                new SearchVectors(store, tables),
                 new ScanOperation(store, tables, ScanOperation.Form.PUBLIC)));
         if (store.capabilities().transactions()) {
             operations.add(new TransactGetItems(store, tables));

@@ -28,6 +28,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.KeyPaths;
+import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -122,6 +123,7 @@ final class QueryOperation implements Operation {
                         .select(request)
                         .returnValues(request)
                         .returnConsumedCapacity(request));
+        SearchValidation.checkIsNoVectorIndex(table, index, "Query");
         KeySchema schema = schema(table, index);
         if (!consistentIndexes) {
             Selection.refuseConsistentIndex(request, table);

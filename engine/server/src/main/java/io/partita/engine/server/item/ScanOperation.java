@@ -28,6 +28,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.KeyPaths;
+import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -130,6 +131,7 @@ final class ScanOperation implements Operation {
                         .select(request)
                         .returnValues(request)
                         .returnConsumedCapacity(request));
+        SearchValidation.checkIsNoVectorIndex(table, index, "Scan");
         KeySchema schema = QueryOperation.schema(table, index);
         if (index == null) {
             StartKeys.checkOfTableScan(StartKeys.ofToday(startKey, call), schema);

@@ -145,6 +145,7 @@ public enum Action {
             ConditionKey.RETURN_CONSUMED_CAPACITY,
             ConditionKey.RETURN_VALUES,
             ConditionKey.SELECT),
+    SEARCH_VECTORS("SearchVectors", ConditionKey.RETURN_CONSUMED_CAPACITY),
     START_AWS_BACKUP_JOB("StartAwsBackupJob"),
     TAG_RESOURCE("TagResource"),
     UNTAG_RESOURCE("UntagResource"),
@@ -202,7 +203,7 @@ public enum Action {
 
     /** Whether it reads an index if a request names one. */
     boolean readsIndexes() {
-        return this == QUERY || this == SCAN || this == PARTIQL_SELECT;
+        return this == QUERY || this == SEARCH_VECTORS || this == SCAN || this == PARTIQL_SELECT;
     }
 
     /** Whether its resource is known to be a table itself, never an index, stream or backup. */

@@ -32,7 +32,8 @@ public final class BuiltInPolicies {
                 "dynamodb:List*",
                 "dynamodb:PartiQLSelect",
                 "dynamodb:Query",
-                "dynamodb:Scan"
+                "dynamodb:Scan",
+                "dynamodb:SearchVectors"
               ],
               "Resource": "*"
             }

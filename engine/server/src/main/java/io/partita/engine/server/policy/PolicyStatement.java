@@ -54,13 +54,17 @@ record PolicyStatement(
             return conditions.isEmpty();
         }
 
-        /** Whether all conditions hold. */
+        /** Whether all conditions hold. A search may find any item and attribute, so a condition on those denies it and never allows it. */
         boolean applies(Access access, Principal principal) {
             for (BoundCondition condition : conditions) {
                 List<String> values = condition.key() == ConditionKey.USER_NAME
                         ? List.of(principal.userName())
                         : access.values(condition.key());
-                if (!condition.holds(values)) {
+                boolean isUndecidable = access.action() == Action.SEARCH_VECTORS
+                        && (condition.key() == ConditionKey.LEADING_KEYS
+                                || condition.key() == ConditionKey.ATTRIBUTES
+                                || condition.key() == ConditionKey.SELECT);
+                if (isUndecidable ? effect == Effect.ALLOW : !condition.holds(values)) {
                     return false;
                 }
             }

@@ -12,6 +12,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
@@ -68,6 +69,10 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
                 query.index(),
                 () -> List.of(query.key().partition()),
                 false);
+    }
+
+    boolean allows(SearchRequest search) {
+        return allows(Action.SEARCH_VECTORS, search.table(), search.index(), List::of, false);
     }
 
     /** A range may count as a query. */

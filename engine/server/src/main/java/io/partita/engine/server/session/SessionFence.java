@@ -24,8 +24,7 @@ record SessionFence(InProcessEndpoint.StoreProvider stores, ItemStore store, Str
                         status.version(),
                         status.guardsWrites(),
                         status.fault(),
-                        new SessionFence(stores, store, table.name(), status.version())),
-                table.vectorIndexes());
+                        new SessionFence(stores, store, table.name(), status.version())));
     }
 
     @Override

@@ -24,6 +24,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -150,6 +152,15 @@ final class SessionStore extends ForwardingStore {
     @Override
     public Page query(QueryRequest request) {
         return call("Query", access -> access.allows(request), () -> store.query(request), () -> super.query(request));
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return call(
+                "SearchVectors",
+                access -> access.allows(request),
+                () -> store.search(request),
+                () -> super.search(request));
     }
 
     @Override

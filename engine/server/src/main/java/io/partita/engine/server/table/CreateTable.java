@@ -60,7 +60,7 @@ final class CreateTable implements Operation {
             TableMembers.WARM,
             POLICY,
             TableMembers.ORDER,
-            Member.unsupported("VectorIndexes"),
+            VectorIndexMembers.INDEXES,
             Member.unsupported("GlobalTableSourceArn"),
             Member.unsupported("GlobalTableSettingsReplicationMode"));
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.request.OrderEncoding;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -16,6 +17,7 @@ import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.Parameters;
@@ -58,17 +60,28 @@ final class Declaration {
             throw ServiceException.validation("Invalid KeySchema: Some index key attribute have no definition");
         }
         KeySchema key = declaration.key(keySchema, false);
-        boolean withoutIndexes = !request.has(TableMembers.LOCAL_INDEXES) && !request.has(TableMembers.GLOBAL_INDEXES);
+        boolean withoutIndexes = !request.has(TableMembers.LOCAL_INDEXES)
+                && !request.has(TableMembers.GLOBAL_INDEXES)
+                && !request.has(VectorIndexMembers.INDEXES);
         if (withoutIndexes && declaration.types.size() != keySchema.size()) {
             throw ServiceException.validation(
                     INVALID + "Number of attributes in KeySchema does not exactly match number"
                             + " of attributes defined in AttributeDefinitions");
         }
         List<IndexDefinition> indexes = declaration.indexes(request);
-        declaration.checkAllUsed(key, indexes);
+        List<VectorIndex> vectors = request.get(VectorIndexMembers.INDEXES, List.of()).stream()
+                .map(index -> VectorIndexMembers.index(index, declaration.types))
+                .toList();
+        declaration.checkAllUsed(
+                TableDefinition.of(name, key).withIndexes(indexes).withVectorIndexes(vectors));
         Map<String, String> tags = tags(request.get(TableMembers.TAGS, List.of()));
         TableDefinition table = new TableDefinition(
-                name, key, ColumnTags.in(tags), indexes, ColumnTags.without(tags), settings(request));
+                name,
+                key,
+                ColumnTags.in(tags),
+                indexes,
+                ColumnTags.without(tags),
+                settings(request).withVectorIndexes(vectors));
         return table.withSettings(CapacityRules.initial(
                 table, DeclaredCapacity.ofAll(request).withBilling(request.has(TableMembers.THROUGHPUT))));
     }
@@ -196,15 +209,17 @@ final class Declaration {
 
     /** Refuses the key of a new index if one of its attributes has another type in an existing key. */
     void checkUnchanged(TableDefinition table, KeySchema added) {
-        List<KeyAttribute> existing = new ArrayList<>(table.key().attributes());
-        table.indexes().forEach(index -> existing.addAll(index.key().attributes()));
-        for (KeyAttribute attribute : existing) {
+        for (KeyAttribute attribute : table.definedAttributes()) {
             AttributeType type = types.getOrDefault(attribute.name(), attribute.type());
             if (added.contains(attribute.name()) && type != attribute.type()) {
                 throw ServiceException.validation(INVALID + "Attributes cannot be redefined. The key attribute "
                         + attribute.name() + " has the type " + attribute.type() + ", not " + type);
             }
         }
+    }
+
+    TableUpdate vectorUpdate(String table, Parameters update) {
+        return VectorIndexMembers.update(table, update, types);
     }
 
     /** An index of CreateTable or UpdateTable. */
@@ -272,12 +287,9 @@ final class Declaration {
                 : type.equals("ALL") ? IndexProjection.ALL : IndexProjection.KEYS_ONLY;
     }
 
-    private void checkAllUsed(KeySchema key, List<IndexDefinition> indexes) {
+    private void checkAllUsed(TableDefinition table) {
         Set<String> unused = new LinkedHashSet<>(types.keySet());
-        key.attributes().forEach(attribute -> unused.remove(attribute.name()));
-        for (IndexDefinition index : indexes) {
-            index.key().attributes().forEach(attribute -> unused.remove(attribute.name()));
-        }
+        table.definedAttributes().forEach(attribute -> unused.remove(attribute.name()));
         if (!unused.isEmpty()) {
             List<String> keys = new ArrayList<>(types.keySet());
             keys.removeAll(unused);

@@ -81,6 +81,7 @@ public final class DescriptionWriter {
             writeTime(json, "CreationDateTime", table.created());
             writeIndexes(json, table, IndexDefinition.Scope.LOCAL, "LocalSecondaryIndexes");
             writeIndexes(json, table, IndexDefinition.Scope.GLOBAL, "GlobalSecondaryIndexes");
+            VectorIndexMembers.write(json, table, resources);
         }
         writeCapacity(json, settings, Dimension.TABLE);
         json.writeNumberField("TableSizeBytes", table.size().bytes());
@@ -136,10 +137,7 @@ public final class DescriptionWriter {
 
     static void writeAttributes(JsonGenerator json, TableDefinition table) throws IOException {
         Map<String, KeyAttribute> attributes = new TreeMap<>();
-        table.key().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
-        for (IndexDefinition index : table.indexes()) {
-            index.key().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
-        }
+        table.definedAttributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
         json.writeArrayFieldStart("AttributeDefinitions");
         for (KeyAttribute attribute : attributes.values()) {
             json.writeStartObject();

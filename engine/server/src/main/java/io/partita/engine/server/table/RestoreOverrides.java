@@ -9,6 +9,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.validation.VectorValidation;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
@@ -47,8 +48,8 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
 
     /** A request with some members of its own, the target and the overrides. */
     public static Structure structure(String type, Member<?>... own) {
-        Stream<Member<?>> shared = Stream.of(
-                TARGET, BILLING, UNITS, GLOBAL, LOCAL, ENCRYPTION, MAXIMUM, Member.unsupported("VectorIndexOverride"));
+        Stream<Member<?>> shared =
+                Stream.of(TARGET, BILLING, UNITS, GLOBAL, LOCAL, ENCRYPTION, MAXIMUM, VectorIndexMembers.OVERRIDE);
         return Structure.of(type, Stream.concat(Stream.of(own), shared).toArray(Member<?>[]::new));
     }
 
@@ -95,7 +96,11 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
                 Declaration.checkIndexBilling(index.name(), null, byRequest);
             }
         }
-        return table.withSettings(CapacityRules.initial(table.withSettings(TableSettings.DEFAULT), capacity));
+        TableDefinition restored = table.withSettings(
+                        CapacityRules.initial(table.withSettings(TableSettings.DEFAULT), capacity))
+                .withVectorIndexes(VectorIndexMembers.chosen(source, request.get(VectorIndexMembers.OVERRIDE)));
+        VectorValidation.check(restored);
+        return restored;
     }
 
     /** @param wanted null for all of that scope */

@@ -8,7 +8,6 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.server.wire.KeySchemaWriter;
-import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
@@ -28,7 +27,7 @@ public final class TableParts {
             TableMembers.ENCRYPTION,
             TableMembers.GLOBAL_INDEXES,
             TableMembers.ON_DEMAND,
-            Member.unsupported("VectorIndexes"));
+            VectorIndexMembers.INDEXES);
 
     private TableParts() {}
 
@@ -78,8 +77,9 @@ public final class TableParts {
         }
     }
 
-    /** Writes the lists of local and global indexes, as far as they are not empty. */
+    /** Writes the lists of vector, local and global indexes, as far as they are not empty. */
     public static void writeIndexes(JsonGenerator json, TableDefinition table) throws IOException {
+        VectorIndexMembers.write(json, table);
         for (IndexDefinition.Scope scope : IndexDefinition.Scope.values()) {
             List<IndexDefinition> indexes = table.indexes().stream()
                     .filter(index -> index.scope() == scope)

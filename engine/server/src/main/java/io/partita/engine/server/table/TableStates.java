@@ -152,11 +152,9 @@ public final class TableStates implements AutoCloseable {
      *
      * @param before changes the settings of the table first, because the capacity of the index depends on its billing mode
      */
-    TableDescription addIndex(TableUpdate.AddIndex add, Supplier<TableDescription> before) {
+    TableDescription addIndex(TableUpdate add, String index, Supplier<TableDescription> before) {
         return update(add.table(), () -> {
-            if (store.describeTable(add.table())
-                    .indexes()
-                    .containsKey(add.index().name())) {
+            if (store.describeTable(add.table()).indexes().containsKey(index)) {
                 // The store refuses this. The loop below would take the old index for the new one.
                 return store.updateTable(add);
             }
@@ -167,7 +165,7 @@ public final class TableStates implements AutoCloseable {
                     return filled.get(5, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException goesOn) {
                     TableDescription description = store.describeTable(add.table());
-                    if (description.indexes().containsKey(add.index().name())) {
+                    if (description.indexes().containsKey(index)) {
                         return description;
                     }
                 } catch (ExecutionException refused) {

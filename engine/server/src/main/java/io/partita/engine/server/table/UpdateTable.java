@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the settings of a table, switches its stream on or off, and adds or drops a global index or a replica. */
+/** Changes the settings of a table, switches its stream on or off, and adds or drops a global index, a vector index or a replica. */
 final class UpdateTable implements Operation {
     private static final Structure REQUEST = Structure.of(
             "UpdateTableInput",
@@ -61,7 +61,7 @@ final class UpdateTable implements Operation {
             ReplicaUpdates.CONSISTENCY,
             Member.unsupported("GlobalTableWitnessUpdates"),
             Member.unsupported("GlobalTableSettingsReplicationMode"),
-            Member.unsupported("VectorIndexUpdates"),
+            VectorIndexMembers.UPDATES,
             Member.unsupported("DisassociationProtectionEnabled"));
 
     private final ItemStore store;
@@ -86,7 +86,12 @@ final class UpdateTable implements Operation {
         Parameters request = call.read(REQUEST);
         String table = request.require(TABLE_NAME);
         List<Parameters> indexUpdates = request.get(INDEX_UPDATES, List.of());
-        TableUpdate ofReplica = ReplicaUpdates.of(request, table, changesSettings(request) || !indexUpdates.isEmpty());
+        TableUpdate ofReplica = ReplicaUpdates.of(
+                request,
+                table,
+                changesSettings(request)
+                        || !indexUpdates.isEmpty()
+                        || !vectorUpdates(request).isEmpty());
         if (ofReplica != null) {
             call.permission().require(name(), resources.table(table));
             call.permission()
@@ -108,6 +113,10 @@ final class UpdateTable implements Operation {
         return writer.answer("TableDescription", update(table, request, view, indexUpdates));
     }
 
+    private static List<Parameters> vectorUpdates(Parameters request) {
+        return request.get(VectorIndexMembers.UPDATES, List.of());
+    }
+
     private static boolean changesSettings(Parameters request) {
         return request.has(THROUGHPUT)
                 || request.has(BILLING_MODE)
@@ -120,7 +129,10 @@ final class UpdateTable implements Operation {
     }
 
     private static void check(Parameters request, List<Parameters> indexUpdates) {
-        if (!changesSettings(request) && indexUpdates.isEmpty()) {
+        vectorUpdates(request).forEach(VectorIndexMembers::checkUpdate);
+        if (!changesSettings(request)
+                && indexUpdates.isEmpty()
+                && vectorUpdates(request).isEmpty()) {
             throw ServiceException.validation(
                     "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates"
                             + " or SSESpecification or ReplicaUpdates is required");
@@ -143,7 +155,8 @@ final class UpdateTable implements Operation {
                 && (request.has(THROUGHPUT) || indexUpdates.stream().anyMatch(update -> update.has(UPDATE_INDEX)))) {
             throw ServiceException.validation(
                     Declaration.INVALID + "You cannot modify stream status while updating table IOPS");
-        } else if (request.has(STREAM) && !indexUpdates.isEmpty()) {
+        } else if (request.has(STREAM)
+                && !(indexUpdates.isEmpty() && vectorUpdates(request).isEmpty())) {
             throw ServiceException.validation(
                     Declaration.INVALID + "You cannot create or delete index while changing stream status");
         }
@@ -175,7 +188,7 @@ final class UpdateTable implements Operation {
         List<Parameters> changes = indexUpdates.stream()
                 .filter(update -> !update.has(UPDATE_INDEX))
                 .toList();
-        if (changes.size() > 1) {
+        if (changes.size() + vectorUpdates(request).size() > 1) {
             throw new ServiceException(
                     ErrorType.LIMIT_EXCEEDED,
                     "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table");
@@ -185,16 +198,20 @@ final class UpdateTable implements Operation {
         TableSettings after = CapacityRules.changed(now.definition(), capacity, now.created(), now.created());
         TableUpdate shape = request.has(STREAM)
                 ? new TableUpdate.SwitchStream(table, view)
-                : changes.isEmpty() ? null : indexChange(now, changes.get(0), request, after.throughput() == null);
+                : changes.isEmpty()
+                        ? vectorChange(table, request)
+                        : indexChange(now, changes.get(0), request, after.throughput() == null);
         Supplier<TableDescription> settings = () -> configure(now, request, capacity);
         if (shape instanceof TableUpdate.AddIndex add) {
-            return states.addIndex(add, settings);
-        } else if (shape instanceof TableUpdate.DropIndex drop
+            return states.addIndex(add, add.index().name(), settings);
+        } else if (shape instanceof TableUpdate.AddVectorIndex add) {
+            return states.addIndex(add, add.index().name(), settings);
+        } else if (shape != null
+                && dropsUnfinished(shape, now)
                 && !changesSettings(request)
-                && capacity.equals(CapacityChange.NONE)
-                && now.indexes().get(drop.index()).status() == TableDescription.Status.CREATING) {
+                && capacity.equals(CapacityChange.NONE)) {
             // As at Amazon, this cancels the filling.
-            return store.updateTable(drop);
+            return store.updateTable(shape);
         } else if (shape != null) {
             return states.update(table, () -> {
                 TableDescription changed = store.updateTable(shape);
@@ -209,6 +226,22 @@ final class UpdateTable implements Operation {
         return isInstant && now.status() == TableDescription.Status.ACTIVE
                 ? settings.get()
                 : states.update(table, settings);
+    }
+
+    private static @Nullable TableUpdate vectorChange(String table, Parameters request) {
+        return vectorUpdates(request).isEmpty()
+                ? null
+                : new Declaration(request.get(ATTRIBUTE_DEFINITIONS, List.of()))
+                        .vectorUpdate(table, vectorUpdates(request).get(0));
+    }
+
+    private static boolean dropsUnfinished(TableUpdate change, TableDescription now) {
+        TableDescription.IndexDescription index = change instanceof TableUpdate.DropIndex drop
+                ? now.indexes().get(drop.index())
+                : change instanceof TableUpdate.DropVectorIndex drop
+                        ? now.indexes().get(drop.index())
+                        : null;
+        return index != null && index.status() == TableDescription.Status.CREATING;
     }
 
     private static boolean hasSettings(Parameters request) {

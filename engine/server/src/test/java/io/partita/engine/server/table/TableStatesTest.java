@@ -30,8 +30,8 @@ class TableStatesTest {
         try (ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
                 TableStates states = new TableStates(store, background, TableStates.Delays.NONE)) {
             store.createTable(TableDefinition.of("orders", key).withIndexes(List.of(index)));
-            assertThatThrownBy(() ->
-                            states.addIndex(new TableUpdate.AddIndex("orders", index), () -> states.describe("orders")))
+            assertThatThrownBy(() -> states.addIndex(
+                            new TableUpdate.AddIndex("orders", index), index.name(), () -> states.describe("orders")))
                     .hasMessageContaining("index which already exists");
         } finally {
             otherWork.complete(true);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * LOCK     locked while the store is open; holds the process id of who holds it
  * RESERVE  random bytes that make room on a full device; see DiskReserve
  * data/    the files of RocksDB
+ * vectors/ the graphs of vector indexes, which the engine can derive again
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {

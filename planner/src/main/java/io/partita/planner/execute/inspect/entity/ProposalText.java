@@ -2,8 +2,8 @@ package io.partita.planner.execute.inspect.entity;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.TypeName;
-import io.partita.planner.dump.StoredLiteral;
 import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.expression.StoredLiteral;
 import java.util.Locale;
 import java.util.Set;
 

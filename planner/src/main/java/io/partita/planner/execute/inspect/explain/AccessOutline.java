@@ -16,8 +16,10 @@ import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.path.RangeText;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.type.VectorOperator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,16 @@ final class AccessOutline {
                                     ? PathText.describe(choice.path())
                                     : describe(choice.path()))
                             .collect(Collectors.joining("; "))));
+        }
+        if (access.path() instanceof AccessPath.VectorSearch search) {
+            if (search.searched() != null) {
+                details.add(new Outline.Text("the index tests", text(search.searched())));
+            }
+            details.add(new Outline.Text(
+                    "beside the read units",
+                    String.format(Locale.ROOT, "about %,d bytes of vectors", search.examinedBytes())));
+            details.add(new Outline.Text(
+                    "if it finds too few rows", describe(search.exact().path())));
         }
         if (!access.hints().trusted().isEmpty()) {
             details.add(new Outline.Text(
@@ -144,6 +156,11 @@ final class AccessOutline {
                     + (scan.fetchesItems() ? ", then the items" : "");
         } else if (path instanceof AccessPath.KeyRange range) {
             return RangeText.of(range, this::text);
+        } else if (path instanceof AccessPath.VectorSearch search) {
+            return "VectorSearch " + search.table().name() + "."
+                    + search.index().name() + " (approximate: the nearest " + text(search.rows()) + " by "
+                    + PathText.quoted(search.index().attribute()) + " "
+                    + VectorOperator.of(search.index().distance()).sign() + " ?), then the items";
         } else if (path instanceof AccessPath.Union) {
             return "KeyUnion";
         } else if (path instanceof AccessPath.Nothing nothing) {

@@ -43,7 +43,10 @@ final class AccessForecast {
     Flow of(TableAccess access, Amount wanted, boolean standsAlone) {
         List<BranchExtent> branches = extents.of(access);
         AccessCost modelled = modelled(access, branches, wanted);
-        AccessCost cost = standsAlone && wanted.expected() > 0 && deservesTrial(modelled)
+        AccessCost cost = standsAlone
+                        && wanted.expected() > 0
+                        && !(access.path() instanceof AccessPath.VectorSearch)
+                        && deservesTrial(modelled)
                 ? evidence.trial(access, (long) Math.ceil(wanted.expected()), isOfWrite)
                         .map(trial -> tried(modelled, trial, wanted))
                         .orElse(modelled)

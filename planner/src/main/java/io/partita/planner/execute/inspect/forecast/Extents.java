@@ -53,6 +53,9 @@ record Extents(Evidence evidence, GivenValues values) {
         } else if (path instanceof AccessPath.UniqueLookup lookup) {
             Amount guards = lookup.values().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
             return new BranchExtent(target, guards, guards, true, true);
+        } else if (path instanceof AccessPath.VectorSearch) {
+            Amount rows = items.apply(Amount.ONE);
+            return new BranchExtent(target, rows, rows, true, false);
         } else if (path instanceof AccessPath.KeyQuery query) {
             return query(target, query.range(), false, items);
         } else if (path instanceof AccessPath.IndexQuery query) {

@@ -10,11 +10,13 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.NumberList;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,7 @@ public final class HeapSize {
             case N -> OBJECT + number(((NumberValue) value).value());
             case B -> OBJECT + array(((BinaryValue) value).bytes().length);
             case M -> OBJECT + map(((MapValue) value).entries());
-            case L -> 2 * OBJECT + LIST + sum(((ListValue) value).elements(), REFERENCE, HeapSize::of);
+            case L -> 2 * OBJECT + LIST + elements(((ListValue) value).elements());
             case SS -> HASH_TABLE + sum(((StringSetValue) value).elements(), HASH_ENTRY, HeapSize::text);
             case NS -> HASH_TABLE + sum(((NumberSetValue) value).elements(), HASH_ENTRY, HeapSize::number);
             case BS -> HASH_TABLE + sum(((BinarySetValue) value).elements(), HASH_ENTRY, HeapSize::of);
@@ -108,6 +110,12 @@ public final class HeapSize {
     /** An array of so many references, without what they refer to. */
     public static long references(int count) {
         return array((long) REFERENCE * count);
+    }
+
+    private static long elements(List<AttributeValue> elements) {
+        return elements instanceof NumberList
+                ? (long) NumberList.HEAP_BYTES * elements.size()
+                : sum(elements, REFERENCE, HeapSize::of);
     }
 
     private static long map(Map<String, AttributeValue> entries) {

@@ -11,6 +11,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -260,6 +262,18 @@ public final class MeteredStore {
         }
         tally(page.consumed(), page.scannedCount(), page.count());
         return page;
+    }
+
+    /**
+     * Searches the current state, whichever one the statement reads. A search costs no read units.
+     *
+     * @throws StoreException as the store fails
+     */
+    SearchResponse search(SearchRequest request) {
+        checkRead();
+        SearchResponse found = execution.apply(() -> store.search(request));
+        execution.addRequest(Consumed.NOTHING, 0, 0);
+        return found;
     }
 
     private void checkRead() {

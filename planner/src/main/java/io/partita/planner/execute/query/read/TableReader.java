@@ -42,6 +42,8 @@ public final class TableReader {
             return BatchKeyReader.open(read, lookup);
         } else if (path instanceof AccessPath.UniqueLookup lookup) {
             return UniqueReader.open(read, lookup);
+        } else if (path instanceof AccessPath.VectorSearch search) {
+            return NearestReader.open(read, search);
         } else if (path instanceof FanOut fanOut) {
             return new WatchedItems(read, QueryReader.open(read, fanOut.branches(), fanOut.merged()));
         } else if (path instanceof SegmentedScan scan) {
@@ -117,7 +119,9 @@ public final class TableReader {
                     && !isOfOtherSegment(access)
                     && ((range.reach() != Reach.EQUALITY && !keepsOrder)
                             || reducesShortReads(context.store().capabilities(), keepsOrder));
-        } else if (access.path() instanceof KeyLookup || access.path() instanceof BatchKeyLookup) {
+        } else if (access.path() instanceof KeyLookup
+                || access.path() instanceof BatchKeyLookup
+                || access.path() instanceof AccessPath.VectorSearch) {
             return false;
         }
 

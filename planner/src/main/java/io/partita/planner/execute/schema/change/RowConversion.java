@@ -104,6 +104,13 @@ final class RowConversion {
         if (rewrite.numbered() != null) {
             number(converted);
         }
+        if (!target.definition().takesAnyIndexKeys()) {
+            // A row may have had NULL since before the index, which the store would now refuse.
+            target.definition()
+                    .vectorIndexes()
+                    .forEach(index ->
+                            index.attributes().forEach(name -> converted.remove(name, AttributeValue.nullValue())));
+        }
         for (String column : rewrite.referenced()) {
             if (Truth.isKnown(row.get(column))
                     ? !row.get(column).equals(converted.get(column))

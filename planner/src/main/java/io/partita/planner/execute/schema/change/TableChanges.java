@@ -189,6 +189,14 @@ public final class TableChanges {
      * @param whenHeld runs as soon as the change holds the table, if it has to; it throws to take the change back
      */
     public void change(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
+        changeRowsAndKeys(plan, planned, whenHeld);
+        afterChange(
+                plan,
+                "its vector indexes may be missing",
+                () -> new VectorIndexWork(context).follow(plan.before().definition(), planned));
+    }
+
+    private void changeRowsAndKeys(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
         SqlTable before = plan.before();
         RowRewrite rows = plan.rows().checking(new UnvalidatedRules(context).keptSoFar(plan));
         TableDefinition marked = rows.altered().isEmpty()

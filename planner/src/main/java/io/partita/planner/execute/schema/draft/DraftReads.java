@@ -13,6 +13,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.system.StoredNames;
@@ -128,6 +130,14 @@ final class DraftReads {
                         request.key(),
                         request.ascending(),
                         options.withConsistent(isOwn || options.consistent()))));
+    }
+
+    SearchResponse search(SearchRequest request) {
+        return read(
+                request.table(),
+                null,
+                SearchResponse.NOTHING,
+                (stored, isOwn) -> tables.base.search(request.withTable(stored)));
     }
 
     Page scan(ScanRequest request) {

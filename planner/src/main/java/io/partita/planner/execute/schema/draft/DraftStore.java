@@ -28,6 +28,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
@@ -178,6 +180,11 @@ public final class DraftStore implements ItemStore {
     @Override
     public Page query(QueryRequest request) {
         return reads.query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return reads.search(request);
     }
 
     @Override

@@ -334,6 +334,10 @@ final class DraftTables {
                     slot, fork -> new TableUpdate.SwitchTimeToLive(fork, expiry.attribute(), expiry.isEnabled()));
         } else if (update instanceof TableUpdate.AddIndex add && add.capacity().equals(CapacityChange.NONE)) {
             return reshaped(slot, fork -> new TableUpdate.AddIndex(fork, add.index()));
+        } else if (update instanceof TableUpdate.AddVectorIndex add) {
+            return reshaped(slot, fork -> new TableUpdate.AddVectorIndex(fork, add.index()));
+        } else if (update instanceof TableUpdate.DropVectorIndex drop) {
+            return reshaped(slot, fork -> new TableUpdate.DropVectorIndex(fork, drop.index()));
         } else if (update instanceof TableUpdate.DropIndex drop) {
             return reshaped(slot, fork -> new TableUpdate.DropIndex(fork, drop.index()));
         }
@@ -345,8 +349,9 @@ final class DraftTables {
         fork.description = forks.ask(() -> base.updateTable(update.apply(fork.name)));
         // A change renews its lease while an index is filled, which gives the table another schema.
         Slot slot = state.find(before.name());
-        return slot.with(
-                slot.definition().withIndexes(fork.description.definition().indexes()));
+        return slot.with(slot.definition()
+                .withIndexes(fork.description.definition().indexes())
+                .withVectorIndexes(fork.description.definition().vectorIndexes()));
     }
 
     private Slot altered(Slot before, TableUpdate.Alter alter) {

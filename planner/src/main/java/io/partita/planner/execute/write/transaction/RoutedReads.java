@@ -12,6 +12,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -60,6 +62,11 @@ abstract class RoutedReads extends ForwardingStore {
     @Override
     public Page query(QueryRequest request) {
         return reader(request.table(), request.options().startKey()).query(request);
+    }
+
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        return reader(request.table(), null).search(request);
     }
 
     @Override

@@ -21,6 +21,8 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOutcome;
@@ -47,6 +49,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,6 +277,25 @@ final class StatementStore implements UndoingStore {
         KeyCondition collection =
                 request.collection(index == null ? planned(table).key() : index.key());
         return collection == null ? before.written(table, null, null) : written(table, index, collection.partition());
+    }
+
+    /** The keys of all items that the transaction has written follow the stored matches, with NaN as their scores. */
+    @Override
+    public SearchResponse search(SearchRequest request) {
+        beforeRead();
+        String table = request.table();
+        if (isChecked(table)) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, "A commit cannot check an approximate search");
+        }
+        SearchResponse stored = store.search(request);
+        if (!before.writes(table)) {
+            return stored;
+        }
+        KeySchema key = planned(table).key();
+        Stream<SearchResponse.Match> own = before.written(table, null, null).stream()
+                .map(item -> new SearchResponse.Match(key.itemOf(item.id().key()), Double.NaN));
+        return new SearchResponse(
+                Stream.concat(stored.matches().stream(), own).toList(), stored.bytes(), stored.isBackfilling());
     }
 
     @Override

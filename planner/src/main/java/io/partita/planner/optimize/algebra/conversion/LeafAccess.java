@@ -27,6 +27,7 @@ import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.ItemSource;
+import io.partita.planner.optimize.path.NearestPaths;
 import io.partita.planner.optimize.path.PushedDown;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -258,6 +259,13 @@ public final class LeafAccess {
         return ordered(leaf, terms, choose(leaf, List.of(), terms, limit));
     }
 
+    /** The same for a sort that keeps some rows, which a vector index may find. */
+    Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, @Nullable Long limit, @Nullable Scalar kept) {
+        ItemSource source = leaf.items().source();
+        PushedDown wanted = pushedDown(leaf, List.of(), terms, limit);
+        return ordered(leaf, terms, NearestPaths.choose(source, wanted, kept, source.choose(wanted, estimator)));
+    }
+
     /**
      * The same, but the order of a query does not count if it is only that of the text of timestamps.
      *
@@ -276,13 +284,14 @@ public final class LeafAccess {
 
     private AccessChoice choose(
             ConvertedRelation.Leaf leaf, List<Scalar> further, List<SortTerm> terms, @Nullable Long limit) {
-        List<Scalar> sorted = terms.stream().map(SortTerm::value).toList();
-        ItemSource source = leaf.items().source();
-        return source.choose(
-                pushedDown(leaf, further, sorted)
-                        .withOrder(terms, source.table(), estimator)
-                        .withRows(limit),
-                estimator);
+        return leaf.items().source().choose(pushedDown(leaf, further, terms, limit), estimator);
+    }
+
+    private PushedDown pushedDown(
+            ConvertedRelation.Leaf leaf, List<Scalar> further, List<SortTerm> terms, @Nullable Long limit) {
+        return pushedDown(leaf, further, terms.stream().map(SortTerm::value).toList())
+                .withOrder(terms, leaf.items().source().table(), estimator)
+                .withRows(limit);
     }
 
     private Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, AccessChoice choice) {

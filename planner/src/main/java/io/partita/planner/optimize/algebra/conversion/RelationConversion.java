@@ -263,7 +263,7 @@ public final class RelationConversion {
         RowBounds bounds = RowCounts.of(sort);
         Long read = bounds.read(taken);
         LeafAccess.Ordered ordered = part instanceof ConvertedRelation.Leaf leaf
-                ? leaves.ordered(leaf, SortTranslation.terms(sort, part.fields()), read)
+                ? leaves.ordered(leaf, SortTranslation.terms(sort, part.fields()), read, bounds.kept())
                 : new OrderedJoins(this, leaves, joins, read)
                         .choose(
                                 sort.getInput(),

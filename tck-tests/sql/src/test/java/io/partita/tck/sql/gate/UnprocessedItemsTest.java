@@ -58,7 +58,10 @@ final class UnprocessedItemsTest {
     void aWriteThatMeetsATransactionIsLeftUnprocessed(@TempDir Path directory) throws Exception {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try (Clients nodes = new Clients(cluster.open())) {
-            nodes.run("CREATE TABLE busy (id INT PRIMARY KEY)", "CREATE TABLE calm (id INT PRIMARY KEY, m INT)");
+            // A transaction within one replica set locks nothing, so no write could meet it.
+            nodes.run(
+                    "CREATE TABLE busy (id INT PRIMARY KEY) WITH (placement = 'spread')",
+                    "CREATE TABLE calm (id INT PRIMARY KEY, m INT)");
             String transaction = IntStream.range(0, 20)
                     .mapToObj(id -> "{'Put':" + putOf("busy", "id=" + id) + "}")
                     .collect(Collectors.joining(",", "{'TransactItems':[", "]}"));

@@ -16,6 +16,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * its job has started, so every step can be repeated.
  */
 final class StagedTable {
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+
     private final JobContext context;
     private final TableDefinition definition;
     private final Instant created;
@@ -49,7 +52,7 @@ final class StagedTable {
     }
 
     /**
-     * Takes the name, and returns whether the items have yet to be put. Global indexes are filled afterwards, which is faster, and admits items that are
+     * Takes the name, and returns whether the items have yet to be put. Global and vector indexes are filled afterwards, which is faster, and admits items that are
      * older than an index and do not fit it.
      *
      * @throws StoreException RESOURCE_IN_USE
@@ -57,7 +60,8 @@ final class StagedTable {
     boolean reserve() {
         Table table = own(hidden);
         if (table != null) {
-            return table.globalIndexes().isEmpty();
+            return table.globalIndexes().isEmpty()
+                    && table.definition().vectorIndexes().isEmpty();
         } else if (own(definition.name()) != null) {
             return false;
         }
@@ -66,6 +70,7 @@ final class StagedTable {
                 .create(
                         definition
                                 .withName(hidden)
+                                .withVectorIndexes(List.of())
                                 .withIndexes(definition.indexes().stream()
                                         .filter(index -> !index.isGlobal())
                                         .toList()),
@@ -91,7 +96,7 @@ final class StagedTable {
                     .findFirst()
                     .orElse(null);
             if (missing == null) {
-                rename(table);
+                finish(table);
             } else if (table.index(missing.name()) == null) {
                 context.engine().place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
             } else {
@@ -108,12 +113,23 @@ final class StagedTable {
         return index != null && index.status() == TableDescription.Status.ACTIVE;
     }
 
-    private void rename(Table table) {
+    /** Takes the next of the last steps: it adds the vector indexes, waits for them, or gives the table its name. */
+    private void finish(Table table) {
+        TableDefinition present = table.definition();
+        if (!present.vectorIndexes().equals(definition.vectorIndexes())) {
+            alter(table, present.withVectorIndexes(definition.vectorIndexes()));
+        } else if (!present.vectorIndexes().isEmpty()
+                && context.store().describeTable(hidden).indexes().values().stream()
+                        .anyMatch(index -> index.status() == TableDescription.Status.CREATING)) {
+            context.pause(BETWEEN_LOOKS);
+        } else {
+            alter(table, present.withName(definition.name()));
+        }
+    }
+
+    private void alter(Table table, TableDefinition next) {
         try {
-            context.engine()
-                    .changes()
-                    .make(new CatalogCommand.AlterTable(
-                            hidden, table.version(), table.definition().withName(definition.name())));
+            context.engine().changes().make(new CatalogCommand.AlterTable(hidden, table.version(), next));
         } catch (StoreException failure) {
             // After a split or a move, the caller looks again.
             if (!failure.isSchemaChanged()) {

@@ -7,6 +7,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.ItemValidation;
+import io.partita.engine.api.validation.VectorValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.index.HiddenKeys;
@@ -93,6 +94,7 @@ public final class WriteEffect {
             ItemValidation.checkIndexKeyTypes(table.definition(), after);
         }
         ItemValidation.checkUpdated(table.definition(), after);
+        VectorValidation.checkUpdated(table.definition(), after, update.update());
         return ItemEncoding.withBytes(after);
     }
 }

@@ -1,4 +1,4 @@
-package io.partita.planner.dump;
+package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import java.math.BigDecimal;
@@ -45,14 +45,14 @@ public final class StoredLiteral {
     }
 
     /** The entries keep the order that they have here. */
-    static String map(Map<String, AttributeValue> entries) {
+    public static String map(Map<String, AttributeValue> entries) {
         StringJoiner text = new StringJoiner(", ", "{", "}");
         entries.forEach((name, value) -> text.add(text(name) + ": " + of(value)));
         return text.toString();
     }
 
     /** Control characters are escaped, so that they neither reach a terminal nor change with the line ends of the file. */
-    static String text(String text) {
+    public static String text(String text) {
         String quoted = "'" + text.replace("'", "''") + "'";
         if (text.chars().noneMatch(Character::isISOControl)) {
             return quoted;
@@ -85,7 +85,7 @@ public final class StoredLiteral {
     }
 
     /** Returns a token of a definition with escapes for its control characters, if it is a plain string. */
-    static String escaped(String token) {
+    public static String escaped(String token) {
         return token.length() > 1 && token.startsWith("'") && token.endsWith("'")
                 ? text(token.substring(1, token.length() - 1).replace("''", "'"))
                 : token;

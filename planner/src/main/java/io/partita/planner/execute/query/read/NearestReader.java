@@ -1,0 +1,190 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.SearchRequest;
+import io.partita.engine.api.request.SearchResponse;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.access.pushdown.ConditionTranslator;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.SearchSettings;
+import io.partita.planner.model.type.VectorValues;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the rows that a vector index finds. The index gives only their keys, so the statement sees each row as it sees any other: in its
+ * snapshot, with the writes of its transaction, and not if it has expired. If too few pass, it asks for more, and at last reads all rows.
+ */
+final class NearestReader {
+
+    /** A table of no more rows is also read for those without a vector, if the others are too few. */
+    private static final int SMALL_TABLE = 1_000;
+
+    private final AccessRead read;
+    private final AccessPath.VectorSearch path;
+    private final KeySchema key;
+
+    private NearestReader(AccessRead read, AccessPath.VectorSearch path) {
+        this.read = read;
+        this.path = path;
+        this.key = path.table().definition().key();
+    }
+
+    static Cursor<Item> open(AccessRead read, AccessPath.VectorSearch path) {
+        NearestReader reader = new NearestReader(read, path);
+        AttributeValue vector = path.vector().evaluate(Row.EMPTY, read.arguments());
+        float[] floats = Truth.isKnown(vector) ? VectorValues.floats(vector) : null;
+        if (floats != null) {
+            VectorValues.requireSameLength(path.index().dimensions(), floats.length);
+        }
+        return floats != null
+                        && path.rows().evaluate(Row.EMPTY, read.arguments()) instanceof AttributeValue.NumberValue rows
+                        && rows.value().compareTo(BigDecimal.valueOf(SearchRequest.MAX_RESULTS)) <= 0
+                ? reader.nearest(floats, rows.value().intValue())
+                : reader.exact();
+    }
+
+    private Cursor<Item> nearest(float[] vector, int rows) {
+        Condition condition = path.searched() == null
+                ? SearchConditions.ALWAYS
+                : SearchConditions.of(ConditionTranslator.translate(path.searched(), read.arguments()), path.index());
+        if (rows <= 0 || condition.equals(SearchConditions.NEVER)) {
+            return Cursor.empty();
+        }
+        for (int limit = rows; ; limit = SearchRequest.MAX_RESULTS) {
+            SearchResponse found;
+            try {
+                found = search(vector, limit, condition);
+            } catch (StoreException failure) {
+                return exactAfter(failure);
+            }
+            Cursor<Item> items = itemsOf(found, vector, rows, limit);
+            if (items != null) {
+                return items;
+            } else if (limit == SearchRequest.MAX_RESULTS) {
+                return exact();
+            }
+        }
+    }
+
+    private SearchResponse search(float[] vector, int limit, Condition condition) {
+        SearchRequest request = new SearchRequest(
+                path.table().name(),
+                path.index().name(),
+                vector,
+                limit,
+                SearchSettings.candidates(read.context().execution().settings()),
+                condition.equals(SearchConditions.ALWAYS) ? null : condition,
+                Projection.of(key.attributes().stream()
+                        .map(each -> Path.of(each.name()))
+                        .toList()));
+        return read.store().search(request);
+    }
+
+    /** The index may be gone or forbidden, or the transaction has to repeat its reads at its commit. */
+    private Cursor<Item> exactAfter(StoreException failure) {
+        boolean isDenied = failure.code() == ErrorCode.ACCESS_DENIED;
+        if (!isDenied && failure.code() != ErrorCode.VALIDATION && failure.code() != ErrorCode.NOT_SUPPORTED) {
+            throw QueryException.of(failure);
+        }
+        try {
+            return exact();
+        } catch (QueryException refusal) {
+            throw isDenied ? QueryException.of(failure) : refusal;
+        }
+    }
+
+    /** Returns null if a nearer row than one of these may be missing, or more rows. */
+    private @Nullable Cursor<Item> itemsOf(SearchResponse found, float[] vector, int rows, int limit) {
+        Set<PrimaryKey> keys = new LinkedHashSet<>();
+        Set<PrimaryKey> own = new HashSet<>();
+        for (SearchResponse.Match match : found.matches()) {
+            keys.add(key.keyOf(match.item()));
+            if (Double.isNaN(match.score())) {
+                own.add(key.keyOf(match.item()));
+            }
+        }
+        List<Item> items = new ArrayList<>();
+        int certain = 0;
+        boolean isBeyondBound = false;
+        for (Item item : fetch(List.copyOf(keys))) {
+            boolean isStored = own.isEmpty() || !own.contains(key.keyOf(item));
+            if (read.qualifies(item)) {
+                items.add(item);
+                certain += isStored ? 1 : 0;
+            } else if (isStored) {
+                isBeyondBound |= path.bounds().stream()
+                        .anyMatch(bound -> isOf(bound, vector) && !read.isTrue(bound.conjunct(), item));
+            }
+        }
+        if (certain >= rows || isBeyondBound) {
+            return Cursor.of(items);
+        } else if (found.matches().size() - own.size() >= limit) {
+            return null;
+        }
+        return items.size() < rows && path.table().description().size().items() <= SMALL_TABLE
+                ? exactOr(items)
+                : Cursor.of(items);
+    }
+
+    private boolean isOf(AccessPath.DistanceBound bound, float[] vector) {
+        AttributeValue other = bound.vector().evaluate(Row.EMPTY, read.arguments());
+        return Truth.isKnown(other) && Arrays.equals(VectorValues.floats(other), vector);
+    }
+
+    /** The read is strong, because an index at Amazon may still have a row that was deleted. */
+    private List<Item> fetch(List<PrimaryKey> keys) {
+        TableAccess access = read.access();
+        BatchRead batch = new BatchRead(
+                read.store(),
+                keys.size() <= BatchGetRequest.MAX_KEYS,
+                read.workers().pause(),
+                key,
+                path.table().name(),
+                ReadPaths.of(path.table(), access)
+                        .and(key)
+                        .and(access.remainder())
+                        .projection(),
+                true);
+        List<Item> items = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += BatchGetRequest.MAX_KEYS) {
+            items.addAll(batch.read(keys.subList(from, Math.min(keys.size(), from + BatchGetRequest.MAX_KEYS))));
+        }
+        return items;
+    }
+
+    private Cursor<Item> exact() {
+        return TableReader.open(read.access().by(path.exact()), read.context(), read.demand());
+    }
+
+    private Cursor<Item> exactOr(List<Item> found) {
+        try {
+            return exact();
+        } catch (QueryException failure) {
+            if (failure.code() == QueryErrorCode.SCAN_REFUSED || failure.isDenial()) {
+                return Cursor.of(found);
+            }
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.VectorIndex;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.VectorOperator;
+import io.partita.planner.model.type.VectorValues;
+import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The statement that creates a vector index. It spells out what the columns of the table do not declare. */
+public record VectorIndexText(TableDefinition table, VectorIndex index, UnaryOperator<String> names) {
+
+    String statement(String tableName) {
+        ColumnDefinition vector = column(index.attribute());
+        return "CREATE INDEX " + names.apply(index.name()) + " ON " + tableName + " USING hnsw " + columns()
+                + switch (index.projection().kind()) {
+                    case KEYS_ONLY -> "";
+                    case ALL -> " PROJECTION ALL";
+                    case INCLUDE ->
+                        index.projection().included().stream()
+                                .sorted()
+                                .map(names)
+                                .collect(Collectors.joining(", ", " PROJECTION INCLUDE (", ")"));
+                }
+                + (vector != null && VectorValues.dimensionsOf(DeclaredType.of(vector)) > 0
+                        ? ""
+                        : " WITH (dimensions = " + index.dimensions() + ")");
+    }
+
+    /** The vector with its class of operators, and the filters, in parentheses. */
+    public String columns() {
+        StringJoiner parts = new StringJoiner(", ", "(", ")");
+        parts.add(names.apply(index.attribute()) + " "
+                + VectorOperator.of(index.distance()).operatorClass());
+        for (KeySchema.KeyAttribute filter : index.searchSchema()) {
+            ColumnDefinition column = column(filter.name());
+            parts.add(names.apply(filter.name())
+                    + (column != null && column.type() == filter.type()
+                            ? ""
+                            : " " + SqlType.of(filter.type()).sqlName())
+                    + (filter.equals(index.partitionKey()) ? " PARTITION KEY" : ""));
+        }
+        return parts.toString();
+    }
+
+    private @Nullable ColumnDefinition column(String name) {
+        return table.columns().stream()
+                .filter(column -> column.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+}
