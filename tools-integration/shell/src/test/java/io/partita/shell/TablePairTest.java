@@ -106,6 +106,22 @@ class TablePairTest {
     }
 
     @Test
+    void aDumpKeepsAnItemThatDoesNotFitItsVectorIndex(@TempDir Path directory) throws Exception {
+        sql(source, """
+                CREATE TABLE texts (id STRING PARTITION KEY);
+                INSERT /*+ STORED */ INTO texts VALUE [{'id': 'a', 'e': [1, 2]}, {'id': 'short', 'e': [1]}, {'id': 'text', 'e': 'none'}];
+                CREATE INDEX by_meaning ON texts USING hnsw (e vector_l2_ops) WITH (dimensions = 2)""");
+        Path dump = directory.resolve("dump.sql");
+
+        run("dump", source, "--output", dump);
+        run("sql", target, "-f", dump);
+
+        assertThat(run("diff", source, target, "--table", "texts")).contains("3 equal");
+        assertThat(sql(target, "SELECT id FROM texts ORDER BY e <-> '[0,0]' LIMIT 1"))
+                .isEqualTo("a");
+    }
+
+    @Test
     @Tag("ci")
     void aSqlTableKeepsItsRulesAtAmazonUnderAnotherName() throws Exception {
         sql(source, ROWS);

@@ -1,6 +1,7 @@
 package io.partita.engine.consensus;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.load.job.JobRunner;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
@@ -45,7 +46,7 @@ final class ReplicaStore implements AutoCloseable {
         WatchedStore opened = new WatchedStore(OrderedStores.unloggedAt(path(number), budget), onDamage);
         this.store = opened;
         this.replica = openReplica(opened);
-        this.graphs = new DerivedGraphs(directory.resolve("vectors"), DerivedGraphs::daemon);
+        this.graphs = new DerivedGraphs(directory.resolve("vectors"), JobRunner.stepsOfReplicas());
         replica.vectors().derive(graphs, replica.catalog());
     }
 

@@ -44,6 +44,7 @@ public final class DerivedGraph {
     private boolean isScheduled;
     private boolean isClosed;
     private int pause;
+    private long filled;
 
     // These belong to the step that holds this lock.
     private final Object stepping = new Object();
@@ -91,9 +92,9 @@ public final class DerivedGraph {
         return items;
     }
 
-    /** The status is CREATING until a new index of an existing table has its graph. The size is 0 while searches are exact. */
+    /** The status is CREATING until a new index of an existing table has its graph. Until then the size grows, and afterwards it is 0 while searches are exact. */
     public synchronized TableDescription.IndexDescription description() {
-        long count = searched == null ? 0 : searched.live();
+        long count = searched != null ? searched.live() : isBackfilling ? filled : 0;
         return new TableDescription.IndexDescription(
                 isBackfilling ? TableDescription.Status.CREATING : TableDescription.Status.ACTIVE,
                 new TableDescription.Size(count, count * items.index().dimensions() * Float.BYTES));
@@ -252,6 +253,9 @@ public final class DerivedGraph {
             }
         }
         own.link(work);
+        synchronized (this) {
+            filled = own.live();
+        }
         if (next == null) {
             own.removeUnseen();
             if (own.unsaved() > 0) {

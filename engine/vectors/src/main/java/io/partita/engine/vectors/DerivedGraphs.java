@@ -9,19 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graphs of the vector indexes of one replica, with their directory and their threads. No thread starts and no file is made before the first
- * graph. One thread at a time calls it.
+ * The graphs of the vector indexes of one replica, with their directory. No file is made before the first graph. One thread at a time calls it.
  */
 public final class DerivedGraphs implements AutoCloseable {
-
-    private static final int MOST_THREADS = 8;
 
     private final @Nullable Path directory;
     private final ThreadPoolExecutor threads;
@@ -30,25 +24,15 @@ public final class DerivedGraphs implements AutoCloseable {
     /** The graphs that are dropped, until their files are removed. */
     private final Map<String, DerivedGraph> dropped = new ConcurrentHashMap<>();
 
-    /** @param directory null to keep the graphs on the heap */
-    public DerivedGraphs(@Nullable Path directory, ThreadFactory factory) {
-        int count = Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors());
+    /**
+     * Begins without a graph.
+     *
+     * @param directory null to keep the graphs on the heap
+     * @param threads run the steps that fill the graphs; they stay the caller's
+     */
+    public DerivedGraphs(@Nullable Path directory, ThreadPoolExecutor threads) {
         this.directory = directory;
-        this.threads = new ThreadPoolExecutor(
-                count,
-                count,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                factory,
-                new ThreadPoolExecutor.DiscardPolicy());
-    }
-
-    /** Makes threads that do not keep the process alive. */
-    public static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "partita-vectors");
-        thread.setDaemon(true);
-        return thread;
+        this.threads = threads;
     }
 
     /** The name of the graph of an index. It is a name of a file on every system, and differs for vectors that cannot share a graph. */
@@ -107,6 +91,5 @@ public final class DerivedGraphs implements AutoCloseable {
         graphs.values().forEach(graph -> graph.close(true));
         graphs.clear();
         List.copyOf(dropped.keySet()).forEach(this::finishDrop);
-        threads.shutdown();
     }
 }

@@ -3,6 +3,7 @@ package io.partita.engine.vectors;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.vectors.GraphEntries.Entry;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -12,8 +13,6 @@ import java.util.Set;
 
 /** One search in the entries of an index, and in the items that have changed since. */
 final class GraphSearch {
-
-    private static final int USUAL_CANDIDATES = 40;
 
     /** So many entries show which share of them a condition keeps. */
     private static final int SAMPLE = 128;
@@ -42,7 +41,7 @@ final class GraphSearch {
         this.nearest = nearest;
         this.query = new Similarity(entries.vectors, nearest.items.index().distance()).of(nearest.request.vector());
         int asked = nearest.request.candidates();
-        this.candidates = Math.max(nearest.request.limit(), asked == 0 ? USUAL_CANDIDATES : asked);
+        this.candidates = Math.max(nearest.request.limit(), asked == 0 ? SearchRequest.USUAL_CANDIDATES : asked);
         this.coversAll = nearest.coversAll();
     }
 

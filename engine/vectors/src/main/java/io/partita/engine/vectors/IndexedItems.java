@@ -13,11 +13,23 @@ import java.util.zip.CRC32C;
  * @param from the first storage key of their table
  * @param to the end of those keys
  * @param reading makes an item of stored bytes
- * @param generation differs when the same bytes mean another item
+ * @param meaning differs when the same bytes give another entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record IndexedItems(
-        VectorIndex index, OrderedReads store, byte[] from, byte[] to, Function<byte[], Item> reading, int generation) {
+        VectorIndex index, OrderedReads store, byte[] from, byte[] to, Function<byte[], Item> reading, long meaning) {
+
+    /** @param generation differs when the same bytes mean another item */
+    public static IndexedItems of(
+            VectorIndex index,
+            OrderedReads store,
+            byte[] from,
+            byte[] to,
+            Function<byte[], Item> reading,
+            int generation) {
+        return new IndexedItems(
+                index, store, from, to, reading, 31L * index.attributes().hashCode() + generation);
+    }
 
     /** A number that differs if the entry of an item may differ. It is the same in every process. */
     long stamp(byte[] stored) {
@@ -25,8 +37,6 @@ public record IndexedItems(
         CRC32 low = new CRC32();
         high.update(stored);
         low.update(stored);
-        return (high.getValue() << Integer.SIZE | low.getValue())
-                + 31L * index.attributes().hashCode()
-                + generation;
+        return (high.getValue() << Integer.SIZE | low.getValue()) + meaning;
     }
 }

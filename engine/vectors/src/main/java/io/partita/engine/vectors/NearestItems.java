@@ -7,7 +7,6 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.request.SearchResponse.Match;
-import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +32,16 @@ public final class NearestItems {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Stretch(byte[] from, byte[] to) {}
 
-    /** @param stretches the parts of the table that count, in order */
-    public NearestItems(IndexedItems items, SearchRequest request, List<Stretch> stretches) {
+    /**
+     * Begins a valid search.
+     *
+     * @param stretches the parts of the table that count, in order
+     */
+    public NearestItems(
+            IndexedItems items, SearchRequest request, @Nullable AttributeValue partition, List<Stretch> stretches) {
         this.items = items;
         this.request = request;
-        this.partition = SearchValidation.check(items.index(), request.condition());
+        this.partition = partition;
         this.stretches = stretches;
         this.worstFirst =
                 new PriorityQueue<>((one, other) -> items.index().distance().compare(other.score(), one.score()));

@@ -9,17 +9,20 @@ import io.partita.engine.api.table.VectorDistance;
 final class Similarity {
 
     private static final float TINY = 1e-30f;
+    private static final int LEAST_TO_HALVE = 200;
 
     private final VectorFile vectors;
     private final VectorDistance distance;
     private final float[] own;
     private final float[] other;
+    private final float[] halves;
 
     Similarity(VectorFile vectors, VectorDistance distance) {
         this.vectors = vectors;
         this.distance = distance;
         this.own = new float[vectors.dimensions() + 1];
         this.other = new float[own.length];
+        this.halves = new float[own.length / 2];
     }
 
     Similarity of(float[] vector) {
@@ -65,7 +68,22 @@ final class Similarity {
         return 1 / (TINY + (ofLeft == 0 || ofTerms == 0 ? 2 : sum(terms, length)));
     }
 
-    private static float sum(float[] terms, int length) {
+    /** Adds the second half of many terms to the first, which vector instructions can do only between two arrays. It overwrites the terms. */
+    private float sum(float[] terms, int length) {
+        int left = length;
+        while (left >= LEAST_TO_HALVE) {
+            int half = left / 2;
+            left -= half;
+            float[] upper = halves;
+            System.arraycopy(terms, left, upper, 0, half);
+            for (int i = 0; i < half; i++) {
+                terms[i] += upper[i];
+            }
+        }
+        return sumOfFew(terms, left);
+    }
+
+    private static float sumOfFew(float[] terms, int length) {
         float first = 0;
         float second = 0;
         float third = 0;

@@ -13,8 +13,10 @@ import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.VectorDistance;
 import io.partita.engine.api.table.VectorIndex;
+import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.open.OrderedStores;
@@ -23,12 +25,17 @@ import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +56,7 @@ class DerivedGraphTest {
     private static final byte[] TO = {1};
 
     private final SplittableRandom random = new SplittableRandom(Seeds.one());
+    private final ThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(2);
     private final OrderedStore store = OrderedStores.inMemory();
     private final Map<Integer, float[]> vectors = new HashMap<>();
 
@@ -62,6 +70,7 @@ class DerivedGraphTest {
     @AfterEach
     void close() {
         graphs.close();
+        threads.shutdown();
         store.close();
     }
 
@@ -74,8 +83,8 @@ class DerivedGraphTest {
                 partitionKey,
                 List.of(new KeyAttribute("label", AttributeType.N)),
                 IndexProjection.ALL);
-        items = new IndexedItems(index, store, FROM, TO, ItemEncoding::decode, 0);
-        graphs = new DerivedGraphs(directory, DerivedGraphs::daemon);
+        items = IndexedItems.of(index, store, FROM, TO, ItemEncoding::decode, 0);
+        graphs = new DerivedGraphs(directory, threads);
         graph = graphs.open("i", items, false);
         settle();
     }
@@ -130,6 +139,7 @@ class DerivedGraphTest {
         return new NearestItems(
                 items,
                 SearchRequest.of("t", "i", vector, 10).where(condition),
+                SearchValidation.check(items.index(), condition),
                 List.of(new NearestItems.Stretch(FROM, TO)));
     }
 
@@ -174,6 +184,25 @@ class DerivedGraphTest {
         assertThat(assertRecall(null)).isLessThan(0.25);
         assertRecall(is("label", 7));
         assertRecall(new Condition.Not(is("label", 7)));
+    }
+
+    @Test
+    void aNewIndexShowsItsProgress() throws Exception {
+        open(VectorDistance.EUCLIDEAN, null);
+        fill();
+        Queue<Runnable> steps = new ArrayDeque<>();
+        DerivedGraph added =
+                new DerivedGraph(items, new GraphFiles(null, items.index()), new SharedWork(steps::add, 0), true);
+        List<Long> sizes = new ArrayList<>();
+
+        for (added.wake();
+                added.description().status() == TableDescription.Status.CREATING;
+                steps.remove().run()) {
+            sizes.add(added.description().size().items());
+        }
+
+        assertThat(sizes).hasSizeGreaterThan(5).isSorted().doesNotHaveDuplicates();
+        assertThat(added.description().size().items()).isEqualTo(ITEMS);
     }
 
     @Test

@@ -50,7 +50,6 @@ import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.VectorValues;
@@ -455,9 +454,7 @@ public final class InsertBinder {
     }
 
     private boolean isVector(String attribute) {
-        return table.definition().columns().stream()
-                .anyMatch(column ->
-                        column.name().equals(attribute) && VectorValues.dimensionsOf(DeclaredType.of(column)) >= 0);
+        return VectorValues.dimensionsOf(table.definition(), attribute) >= 0;
     }
 
     private static void checkOnce(List<InsertedColumn> columns) {

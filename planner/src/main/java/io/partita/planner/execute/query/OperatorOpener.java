@@ -22,6 +22,7 @@ import io.partita.planner.execute.query.operator.windows.GrowingWindow;
 import io.partita.planner.execute.query.operator.windows.WindowedTuples;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.QualifiedCursor;
+import io.partita.planner.execute.query.read.RankedItem;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.query.read.StepRows;
 import io.partita.planner.execute.query.read.TableReader;
@@ -301,7 +302,8 @@ final class OperatorOpener {
                 : new PagePlan.AllRows();
         try (Cursor<Row> input = summarized(sort.input(), first, bounded.ofAllItems())) {
 
-            return new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
+            return new RowSorter(order, kept, memory)
+                    .addAll(input, row -> RankedItem.ranked(row, order.keys(row, context.arguments())));
         }
     }
 }

@@ -22,6 +22,7 @@ final class Staleness {
     static boolean isStale(TableDescription before, TableDescription now) {
         return before.version() != now.version()
                 || !before.schemaStatus().equals(now.schemaStatus())
+                || !haveEqualIndexStates(before, now)
                 || differ(before.size(), now.size());
     }
 
@@ -46,9 +47,14 @@ final class Staleness {
                 && before.created().equals(now.created())
                 && before.status() == now.status()
                 && before.schemaStatus().equals(now.schemaStatus())
-                && now.indexes().entrySet().stream()
-                        .allMatch(index -> before.indexes().containsKey(index.getKey())
-                                && before.indexes().get(index.getKey()).status()
-                                        == index.getValue().status());
+                && haveEqualIndexStates(before, now);
+    }
+
+    /** A vector index becomes active without a new version of its table. */
+    private static boolean haveEqualIndexStates(TableDescription before, TableDescription now) {
+        return now.indexes().entrySet().stream()
+                .allMatch(index -> before.indexes().containsKey(index.getKey())
+                        && before.indexes().get(index.getKey()).status()
+                                == index.getValue().status());
     }
 }

@@ -4,20 +4,17 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.VectorIndex;
-import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.VectorOperator;
 import io.partita.planner.model.type.VectorValues;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The statement that creates a vector index. It spells out what the columns of the table do not declare. */
 public record VectorIndexText(TableDefinition table, VectorIndex index, UnaryOperator<String> names) {
 
     String statement(String tableName) {
-        ColumnDefinition vector = column(index.attribute());
         return "CREATE INDEX " + names.apply(index.name()) + " ON " + tableName + " USING hnsw " + columns()
                 + switch (index.projection().kind()) {
                     case KEYS_ONLY -> "";
@@ -28,7 +25,7 @@ public record VectorIndexText(TableDefinition table, VectorIndex index, UnaryOpe
                                 .map(names)
                                 .collect(Collectors.joining(", ", " PROJECTION INCLUDE (", ")"));
                 }
-                + (vector != null && VectorValues.dimensionsOf(DeclaredType.of(vector)) > 0
+                + (VectorValues.dimensionsOf(table, index.attribute()) > 0
                         ? ""
                         : " WITH (dimensions = " + index.dimensions() + ")");
     }
@@ -39,7 +36,7 @@ public record VectorIndexText(TableDefinition table, VectorIndex index, UnaryOpe
         parts.add(names.apply(index.attribute()) + " "
                 + VectorOperator.of(index.distance()).operatorClass());
         for (KeySchema.KeyAttribute filter : index.searchSchema()) {
-            ColumnDefinition column = column(filter.name());
+            ColumnDefinition column = table.column(filter.name()).orElse(null);
             parts.add(names.apply(filter.name())
                     + (column != null && column.type() == filter.type()
                             ? ""
@@ -47,12 +44,5 @@ public record VectorIndexText(TableDefinition table, VectorIndex index, UnaryOpe
                     + (filter.equals(index.partitionKey()) ? " PARTITION KEY" : ""));
         }
         return parts.toString();
-    }
-
-    private @Nullable ColumnDefinition column(String name) {
-        return table.columns().stream()
-                .filter(column -> column.name().equals(name))
-                .findFirst()
-                .orElse(null);
     }
 }

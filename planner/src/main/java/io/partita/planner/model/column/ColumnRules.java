@@ -55,9 +55,7 @@ public final class ColumnRules {
         for (VectorIndex index : table.vectorIndexes()) {
             index.searchSchema().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
             // The store refuses NULL in place of a vector, as it does in the key of an index.
-            ColumnDefinition vector = table.columns().stream()
-                    .filter(column -> column.name().equals(index.attribute()))
-                    .findFirst()
+            ColumnDefinition vector = table.column(index.attribute())
                     .orElse(new ColumnDefinition(index.attribute(), AttributeType.L, SqlType.LIST.sqlName()));
             rules.put(vector.name(), rule(vector, Role.INDEX_KEY, table));
         }

@@ -1,6 +1,7 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.SearchRequest;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
@@ -37,7 +38,7 @@ public final class ServerFacts {
                     .reduce((earlier, later) -> later)
                     .orElse(execution.settings().get(name));
             if (name.equals(SearchSettings.CANDIDATES) && (value == null || value.isEmpty())) {
-                return AttributeValue.of(SearchSettings.DEFAULT_CANDIDATES);
+                return AttributeValue.of(String.valueOf(SearchRequest.USUAL_CANDIDATES));
             } else if (value != null) {
                 return AttributeValue.of(value);
             }

@@ -47,7 +47,7 @@ final class VectorFunctions {
             if (distance == VectorDistance.COSINE && !(mayBeVector(in.value(0)) && mayBeVector(in.value(1)))) {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH,
-                        "<=> is the cosine distance of two vectors, such as '[1,2,3]'; equality that takes NULL for a value is written IS NOT DISTINCT FROM");
+                        "COSINE_DISTANCE and <=> compare two vectors, such as '[1,2,3]'; if you mean the <=> of MySQL, write IS NOT DISTINCT FROM");
             }
             float[] one = VectorValues.floats(in.value(0));
             float[] other = VectorValues.floats(in.value(1));

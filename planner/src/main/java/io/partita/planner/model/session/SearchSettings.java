@@ -5,14 +5,16 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The settings of pgvector. Their names have the form of a program's own, so SET takes any value, and only warns. */
 public final class SearchSettings {
     public static final String CANDIDATES = "hnsw.ef_search";
-    public static final String DEFAULT_CANDIDATES = "40";
 
     private static final String CANDIDATES_ADVICE =
             CANDIDATES + " is a number from 1 to " + SearchRequest.MAX_CANDIDATES + "; set another value, or RESET it";
+
+    private static final Pattern NUMBER = Pattern.compile("0{0,3}[1-9]\\d{0,3}");
 
     private SearchSettings() {}
 
@@ -26,7 +28,7 @@ public final class SearchSettings {
     }
 
     private static boolean isCandidates(String text) {
-        return text.matches("0{0,3}[1-9]\\d{0,3}") && Integer.parseInt(text) <= SearchRequest.MAX_CANDIDATES;
+        return NUMBER.matcher(text).matches() && Integer.parseInt(text) <= SearchRequest.MAX_CANDIDATES;
     }
 
     /** What to say to a connection that sets a value. */

@@ -4,8 +4,10 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.Vectors;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,13 @@ public final class VectorValues {
                 : declared.arguments().isEmpty()
                         ? ANY_DIMENSIONS
                         : declared.arguments().get(0);
+    }
+
+    /** The same of an attribute of a table. */
+    public static int dimensionsOf(TableDefinition table, String attribute) {
+        return table.column(attribute)
+                .map(column -> dimensionsOf(DeclaredType.of(column)))
+                .orElse(-1);
     }
 
     /** A list or a text as it is stored. */
@@ -89,45 +98,45 @@ public final class VectorValues {
         if (!text.startsWith("[") || !text.endsWith("]")) {
             throw malformed(text);
         }
-        int count = 1;
-        for (int at = text.indexOf(','); at >= 0 && count <= MAX_DIMENSIONS; at = text.indexOf(',', at + 1)) {
-            count++;
+        int last = text.length() - 1;
+        if (text.substring(1, last).isBlank()) {
+            return new float[0];
         }
-        if (count > MAX_DIMENSIONS) {
-            throw invalid("a vector has at most " + MAX_DIMENSIONS + " dimensions");
+        float[] floats = new float[Math.min(MAX_DIMENSIONS, last / 2 + 1)];
+        int count = 0;
+        for (int from = 1; from <= last; count++) {
+            if (count == MAX_DIMENSIONS) {
+                throw invalid("a vector has at most " + MAX_DIMENSIONS + " dimensions");
+            }
+            from = readNumber(text, from, floats, count) + 1;
         }
-        float[] floats =
-                new float[count == 1 && text.substring(1, text.length() - 1).isBlank() ? 0 : count];
-        for (int i = 0, from = 1; i < floats.length; i++) {
-            int to = i == floats.length - 1 ? text.length() - 1 : text.indexOf(',', from);
-            floats[i] = number(text, from, to);
-            from = to + 1;
-        }
-        return floats;
+        return Arrays.copyOf(floats, count);
     }
 
-    /** Reads plain digits itself, because a search spends much of its time here otherwise. */
-    private static float number(String text, int from, int to) {
-        int begin = from < to && text.charAt(from) == ' ' ? from + 1 : from;
-        boolean isNegative = begin < to && text.charAt(begin) == '-';
+    /** Returns the position of the comma or bracket behind the number. It reads plain digits itself, which saves much of the time of a search. */
+    private static int readNumber(String text, int from, float[] floats, int index) {
+        int at = text.charAt(from) == ' ' ? from + 1 : from;
+        boolean isNegative = text.charAt(at) == '-';
         long digits = 0;
         int count = 0;
         int point = -1;
-        for (int at = isNegative ? begin + 1 : begin; at < to; at++) {
+        for (at += isNegative ? 1 : 0; ; at++) {
             char next = text.charAt(at);
             if (next >= '0' && next <= '9' && count < LONG_DIGITS) {
                 digits = 10 * digits + next - '0';
                 count++;
             } else if (next == '.' && point < 0) {
                 point = count;
+            } else if (count > 0 && (next == ',' || at == text.length() - 1)) {
+                floats[index] = Vectors.nearest(isNegative ? -digits : digits, point < 0 ? 0 : count - point);
+                return at;
             } else {
-                return spelled(text, text.substring(from, to).strip());
+                int comma = text.indexOf(',', at);
+                int end = comma < 0 ? text.length() - 1 : comma;
+                floats[index] = spelled(text, text.substring(from, end).strip());
+                return end;
             }
         }
-        if (count == 0) {
-            throw malformed(text);
-        }
-        return Vectors.nearest(isNegative ? -digits : digits, point < 0 ? 0 : count - point);
     }
 
     private static float spelled(String text, String number) {

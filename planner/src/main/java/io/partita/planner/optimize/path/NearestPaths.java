@@ -54,8 +54,10 @@ public final class NearestPaths {
      * Returns the search of an index, or else the exact path.
      *
      * @param kept how many rows are needed at most, or null
+     * @param otherwise what is read of an item, without the first term of the order; the whole item if the sort does not get the items themselves
      */
-    public static AccessChoice choose(ItemSource source, PushedDown wanted, @Nullable Scalar kept, AccessChoice exact) {
+    public static AccessChoice choose(
+            ItemSource source, PushedDown wanted, @Nullable Scalar kept, AttributePaths otherwise, AccessChoice exact) {
         List<VectorIndex> indexes = source.table().definition().vectorIndexes();
         PathRules rules = source.hints().rules();
         if (indexes.isEmpty()
@@ -83,6 +85,7 @@ public final class NearestPaths {
                 return search.search(
                         Objects.requireNonNull(search.comparedWith(first.value())),
                         Objects.requireNonNull(kept),
+                        otherwise.plus(AttributePaths.of(wanted.conjuncts())),
                         exact);
             }
             considered.add(
@@ -135,7 +138,7 @@ public final class NearestPaths {
                 .toList();
     }
 
-    private AccessChoice search(Scalar vector, Scalar kept, AccessChoice exact) {
+    private AccessChoice search(Scalar vector, Scalar kept, AttributePaths otherwise, AccessChoice exact) {
         List<AccessPath.DistanceBound> bounds = new ArrayList<>();
         for (Scalar conjunct : wanted.conjuncts()) {
             Scalar bounded = boundedVector(conjunct);
@@ -148,7 +151,14 @@ public final class NearestPaths {
                 PathText.units(exact.estimate().readUnits()));
         return new AccessChoice(
                 new AccessPath.VectorSearch(
-                        source.table(), index, vector, kept, PredicateSimplifier.conjunction(tested()), bounds, exact),
+                        source.table(),
+                        index,
+                        vector,
+                        kept,
+                        PredicateSimplifier.conjunction(tested()),
+                        bounds,
+                        !otherwise.isWhole() && !otherwise.attributes().contains(index.attribute()),
+                        exact),
                 null,
                 PredicateSimplifier.conjunction(wanted.conjuncts()),
                 exact.projection(),

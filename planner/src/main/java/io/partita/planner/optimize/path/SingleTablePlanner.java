@@ -86,7 +86,9 @@ public final class SingleTablePlanner {
                 .withOutput(AttributePaths.of(read))
                 .withOrder(terms, query.table(), estimator)
                 .withRows(wanted);
-        AccessChoice choice = NearestPaths.choose(source, pushed, bounds.kept(), choose(pushed));
+        AttributePaths otherwise = AttributePaths.of(outputs)
+                .plus(AttributePaths.of(firstTerms.keySet().stream().skip(1).toList()));
+        AccessChoice choice = NearestPaths.choose(source, pushed, bounds.kept(), otherwise, choose(pushed));
         return bounds.sortAndCut(
                 source.hints().items(choice, bounds.kept()),
                 terms,

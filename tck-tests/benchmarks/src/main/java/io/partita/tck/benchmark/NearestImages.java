@@ -12,7 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -155,20 +155,15 @@ record NearestImages(Report report, Path directory) {
                 questions.ask(theirs, QUERIES).recall(),
                 questions.ask(ours, QUERIES).recall());
         questions.ask(ours, WARM_UP_QUERIES);
-        double[] their = new double[ROUNDS];
-        double[] our = new double[ROUNDS];
+        List<Double> theirRates = new ArrayList<>();
+        List<Double> ourRates = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
-            their[round] = questions.ask(theirs, QUERIES_OF_ROUND).rate();
-            our[round] = questions.ask(ours, QUERIES_OF_ROUND).rate();
+            theirRates.add(questions.ask(theirs, QUERIES_OF_ROUND).rate());
+            ourRates.add(questions.ask(ours, QUERIES_OF_ROUND).rate());
         }
-        Arrays.sort(their);
-        Arrays.sort(our);
-        report.line(
-                ROW,
-                "queries a second of one client, median",
-                their[ROUNDS / 2],
-                our[ROUNDS / 2],
-                our[ROUNDS / 2] / their[ROUNDS / 2]);
+        double their = Series.median(theirRates);
+        double our = Series.median(ourRates);
+        report.line(ROW, "queries a second of one client, median", their, our, our / their);
     }
 
     private static int tune(Questions questions, Connection connection) throws SQLException {

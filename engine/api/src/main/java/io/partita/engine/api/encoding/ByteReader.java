@@ -199,19 +199,17 @@ public final class ByteReader {
         return list;
     }
 
-    /** Reads again from an earlier position. */
-    void returnTo(int earlier) {
-        position = earlier;
+    /** Goes on at a position within its part of the array. */
+    void moveTo(int other) {
+        position = other;
     }
 
-    /** Reads like {@link #readSignedLong}, but needs no branch to tell one byte from two. That pays where the lengths vary at random. */
-    long readUnevenLong() {
-        if (position + 1 >= limit || (bytes[position] & bytes[position + 1]) < 0) {
-            return readSignedLong();
-        }
-        int goesOn = bytes[position] >> Byte.SIZE;
-        long value = (bytes[position] & 0x7f) | ((bytes[position + 1] << 7) & goesOn);
-        position += 1 - goesOn;
-        return (value >>> 1) ^ -(value & 1);
+    /** The array itself. */
+    byte[] array() {
+        return bytes;
+    }
+
+    int limit() {
+        return limit;
     }
 }

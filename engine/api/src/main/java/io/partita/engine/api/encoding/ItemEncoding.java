@@ -69,6 +69,11 @@ public final class ItemEncoding {
         return new EncodedItem(bytes);
     }
 
+    /** Whether an item holds its bytes. */
+    public static boolean isEncoded(Item item) {
+        return item instanceof EncodedItem;
+    }
+
     /** The same item with its bytes, for a caller who is going to store it several times and read its attributes too. */
     public static Item withBytes(Item item) {
         return item instanceof EncodedItem ? item : new EncodedItem(encode(item), item);

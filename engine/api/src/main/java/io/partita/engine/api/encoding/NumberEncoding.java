@@ -1,5 +1,6 @@
 package io.partita.engine.api.encoding;
 
+import io.partita.engine.api.item.NumberList;
 import io.partita.engine.api.item.Numbers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -24,6 +25,9 @@ final class NumberEncoding {
 
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long TOP_BITS = 0x8080808080808080L;
+
+    /** In a word that begins with a value: its type, and the bit that says whether its scale has a second byte. */
+    private static final long TYPE_AND_LONG_SCALE = 0x80ff;
 
     private NumberEncoding() {}
 
@@ -61,11 +65,56 @@ final class NumberEncoding {
         if ((digits & TOP_BITS) != TOP_BITS >>> otherBits >>> Byte.SIZE) {
             return NOT_SHORT;
         }
-        // Joins the groups of seven bits in pairs, three times.
-        digits = (digits & 0x007f007f007f007fL) | (digits & 0x7f007f007f007f00L) >>> 1;
+        return signedOf(digits);
+    }
+
+    /** Decodes a signed variable-length integer of up to eight bytes. It joins the groups of seven bits in pairs, three times. */
+    private static long signedOf(long word) {
+        long digits = (word & 0x007f007f007f007fL) | (word & 0x7f007f007f007f00L) >>> 1;
         digits = (digits & 0x00003fff00003fffL) | (digits & 0x3fff00003fff0000L) >>> 2;
         digits = (digits & 0x000000000fffffffL) | (digits & 0x0fffffff00000000L) >>> 4;
         return (digits >>> 1) ^ -(digits & 1);
+    }
+
+    /** Reads the elements of a list. It returns null, and reads nothing, unless all are numbers whose digits fit a long. */
+    static @Nullable NumberList readList(ByteReader reader, int count) {
+        int start = reader.position();
+        long[] digits = new long[count];
+        byte[] scales = new byte[count];
+        for (int i = readWords(reader, digits, scales, 0); i < count; i = readWords(reader, digits, scales, i + 1)) {
+            long scaleAndForm = reader.readByte() == ValueEncoding.NUMBER ? reader.readSignedLong() : 1;
+            if ((scaleAndForm & 1) != 0 || Math.abs(scaleAndForm >> 1) > NumberList.MAX_SCALE) {
+                reader.moveTo(start);
+                return null;
+            }
+            scales[i] = (byte) (scaleAndForm >> 1);
+            digits[i] = reader.readSignedLong();
+        }
+        return new NumberList(digits, scales);
+    }
+
+    /**
+     * Reads elements for as long as one word holds the type, the scale and the digits of each, and returns the index of the next one. No branch
+     * depends on their lengths, which vary at random in a vector.
+     */
+    private static int readWords(ByteReader reader, long[] digits, byte[] scales, int first) {
+        byte[] bytes = reader.array();
+        int last = reader.limit() - Long.BYTES;
+        int at = reader.position();
+        int index = first;
+        for (; index < digits.length && at <= last; index++) {
+            long word = (long) WORDS.get(bytes, at);
+            long ends = ~word & TOP_BITS << Short.SIZE;
+            int scaleAndForm = scaleAndForm((byte) (word >>> Byte.SIZE));
+            if ((word & TYPE_AND_LONG_SCALE) != ValueEncoding.NUMBER || (scaleAndForm & 1) != 0 || ends == 0) {
+                break;
+            }
+            scales[index] = (byte) (scaleAndForm >> 1);
+            digits[index] = signedOf((word & (ends ^ (ends - 1))) >>> Short.SIZE);
+            at += (Long.numberOfTrailingZeros(ends) >>> 3) + 1;
+        }
+        reader.moveTo(at);
+        return index;
     }
 
     static BigDecimal read(ByteReader reader) {

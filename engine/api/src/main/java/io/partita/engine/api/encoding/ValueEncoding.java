@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One value: its type in a byte, and then
@@ -214,7 +213,7 @@ public final class ValueEncoding {
     private static AttributeValue readList(ByteReader reader, int depth) {
         int count = reader.readCount();
         checkDepth(reader, depth);
-        NumberList numbers = count < LONG_LIST ? null : readShortNumbers(reader, count);
+        NumberList numbers = count < LONG_LIST ? null : NumberEncoding.readList(reader, count);
         if (numbers != null) {
             return AttributeValue.of(numbers);
         }
@@ -223,23 +222,6 @@ public final class ValueEncoding {
             elements.add(read(reader, depth + 1));
         }
         return AttributeValue.of(elements);
-    }
-
-    /** Returns null, and reads nothing, unless all elements are numbers whose digits fit a long. */
-    private static @Nullable NumberList readShortNumbers(ByteReader reader, int count) {
-        int start = reader.position();
-        long[] digits = new long[count];
-        byte[] scales = new byte[count];
-        for (int i = 0; i < count; i++) {
-            long scaleAndForm = reader.readByte() == NUMBER ? reader.readSignedLong() : 1;
-            if ((scaleAndForm & 1) != 0 || Math.abs(scaleAndForm >> 1) > NumberList.MAX_SCALE) {
-                reader.returnTo(start);
-                return null;
-            }
-            scales[i] = (byte) (scaleAndForm >> 1);
-            digits[i] = reader.readUnevenLong();
-        }
-        return new NumberList(digits, scales);
     }
 
     private static void checkDepth(ByteReader reader, int depth) {

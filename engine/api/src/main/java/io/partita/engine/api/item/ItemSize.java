@@ -3,7 +3,6 @@ package io.partita.engine.api.item;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 
 /**
  * Item sizes in bytes, by the rule of the service: attribute names and strings count their UTF-8 bytes,
@@ -16,9 +15,6 @@ import java.util.stream.LongStream;
 public final class ItemSize {
     /** The largest item, in bytes: 400 KB. */
     public static final int MAX_ITEM_BYTES = 400 * 1024;
-
-    private static final long[] HUNDREDS =
-            LongStream.iterate(1, power -> 100 * power).limit(10).toArray();
 
     private ItemSize() {}
 
@@ -71,7 +67,7 @@ public final class ItemSize {
         int size = 3 + elements.size();
         if (elements instanceof NumberList numbers) {
             for (int i = 0; i < numbers.size(); i++) {
-                size += ofDigits(numbers.digits(i));
+                size += of(BigDecimal.valueOf(numbers.digits(i)));
             }
         } else {
             for (AttributeValue element : elements) {
@@ -79,16 +75,6 @@ public final class ItemSize {
             }
         }
         return size;
-    }
-
-    /** It has no branch, because the lengths of the numbers of a vector cannot be predicted. 77/512 is about the logarithm of 2 to the base 100. */
-    private static int ofDigits(long digits) {
-        long magnitude = Math.abs(digits);
-        int pairs = (Long.SIZE - Long.numberOfLeadingZeros(magnitude)) * 77 / 512;
-        return 1
-                + pairs
-                + (int) ((HUNDREDS[pairs] - 1 - magnitude) >>> (Long.SIZE - 1))
-                + (int) (digits >>> (Long.SIZE - 1));
     }
 
     private static int of(BigDecimal number) {

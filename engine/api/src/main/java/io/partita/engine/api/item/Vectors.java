@@ -10,9 +10,15 @@ public final class Vectors {
     /** Powers of ten up to this one are exact doubles. */
     private static final int EXACT_POWERS = 22;
 
-    private static final double[] POWERS = IntStream.rangeClosed(0, EXACT_POWERS)
+    private static final double[] POWERS = IntStream.rangeClosed(-EXACT_POWERS, EXACT_POWERS)
             .mapToDouble(power -> Double.parseDouble("1e" + power))
             .toArray();
+
+    /** The bits of a double that a float lacks. */
+    private static final int LOST_BITS = (1 << 29) - 1;
+
+    /** More than the error of the product of some digits and a power, in units of its last bit. */
+    private static final int PRODUCT_ERROR = 8;
 
     /** Every decimal of so many digits survives the way through a float. */
     private static final int SAFE_DIGITS = 6;
@@ -63,22 +69,31 @@ public final class Vectors {
 
     /** The same of the number that {@link BigDecimal#valueOf(long, int)} makes. */
     public static float nearest(long digits, int scale) {
-        if (Math.abs(scale) > EXACT_POWERS) {
-            return BigDecimal.valueOf(digits, scale).floatValue();
+        if (scale >= -EXACT_POWERS && scale <= EXACT_POWERS) {
+            // A product takes half the time of a quotient. Its error counts only if it lies between two floats.
+            double product = (double) digits * power(-scale);
+            int fromMiddle = ((int) Double.doubleToRawLongBits(product) & LOST_BITS) - LOST_BITS / 2;
+            if (Math.abs(fromMiddle) > PRODUCT_ERROR) {
+                return (float) product;
+            }
         }
-        return (float) (scale > 0 ? (double) digits / POWERS[scale] : (double) digits * POWERS[-scale]);
+        return Float.parseFloat(digits + "e" + -(long) scale);
+    }
+
+    private static double power(int exponent) {
+        return POWERS[EXACT_POWERS + exponent];
     }
 
     /** The shortest decimal of which {@link #nearest} makes a finite float. */
     public static BigDecimal decimal(float value) {
-        if (Math.abs(value) < POWERS[SAFE_DIGITS] && value == (float) (int) value) {
+        if (Math.abs(value) < power(SAFE_DIGITS) && value == (float) (int) value) {
             return BigDecimal.valueOf((int) value);
         }
         int first = (int) Math.floor(Math.log10(Math.abs(value)));
         for (int length = SAFE_DIGITS; length <= MOST_DIGITS; length++) {
             int scale = length - 1 - first;
             long digits = Math.round(
-                    value * (scale >= 0 && scale <= EXACT_POWERS ? POWERS[scale] : StrictMath.pow(10, scale)));
+                    value * (scale >= 0 && scale <= EXACT_POWERS ? power(scale) : StrictMath.pow(10, scale)));
             if (nearest(digits, scale) == value) {
                 return BigDecimal.valueOf(digits, scale);
             }

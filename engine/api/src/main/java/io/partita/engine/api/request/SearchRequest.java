@@ -26,6 +26,9 @@ public record SearchRequest(
     public static final int MAX_RESULTS = 100;
     public static final int MAX_CANDIDATES = 1_000;
 
+    /** What the engine takes if a request leaves the number to the store. */
+    public static final int USUAL_CANDIDATES = 40;
+
     /** A search of all items. */
     public static SearchRequest of(String table, String index, float[] vector, int limit) {
         return new SearchRequest(table, index, vector, limit, 0, null, Projection.ALL);

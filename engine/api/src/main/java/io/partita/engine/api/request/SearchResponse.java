@@ -22,5 +22,14 @@ public record SearchResponse(List<Match> matches, long bytes, boolean isBackfill
     }
 
     /** An item, and its score by the distance of the index. */
-    public record Match(Item item, double score) {}
+    public record Match(Item item, double score) {
+        /** An item that the index has not seen, such as one that a transaction has written. */
+        public static Match unseen(Item item) {
+            return new Match(item, Double.NaN);
+        }
+
+        public boolean isUnseen() {
+            return Double.isNaN(score);
+        }
+    }
 }

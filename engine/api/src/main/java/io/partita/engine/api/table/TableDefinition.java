@@ -118,6 +118,12 @@ public record TableDefinition(
         return Optional.empty();
     }
 
+    public Optional<ColumnDefinition> column(String columnName) {
+        return columns.stream()
+                .filter(column -> column.name().equals(columnName))
+                .findFirst();
+    }
+
     public List<VectorIndex> vectorIndexes() {
         return settings.vectorIndexes();
     }

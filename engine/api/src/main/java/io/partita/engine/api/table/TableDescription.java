@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param definition as it was declared and altered since
  * @param status whether it can be used
- * @param version changes whenever the definition or a status changes; plans made for another version are stale
+ * @param version changes whenever the definition or a status changes, except that of a vector index; plans made for another version are stale
  * @param created when the table was made
  * @param size items and bytes; an estimate that a store may refresh seldom
  * @param indexes what there is to say of each index and vector index, by name

@@ -34,8 +34,14 @@ public final class SearchValidation {
         this.index = index;
     }
 
-    /** Returns the index of a request. */
-    public static VectorIndex check(TableDefinition table, SearchRequest request) {
+    /**
+     * What a valid request searches.
+     *
+     * @param partition the value that its condition gives the partition key of the index, or null if the index has none
+     */
+    public record Target(VectorIndex index, @Nullable AttributeValue partition) {}
+
+    public static Target check(TableDefinition table, SearchRequest request) {
         if (request.limit() < 1 || request.limit() > SearchRequest.MAX_RESULTS) {
             throw StoreException.validation("Provided TopK value '" + request.limit()
                     + "' is out of valid range; it is from 1 to " + SearchRequest.MAX_RESULTS);
@@ -58,8 +64,7 @@ public final class SearchValidation {
             }
         }
         request.projection().checkDistinct();
-        check(index, request.condition());
-        return index;
+        return new Target(index, check(index, request.condition()));
     }
 
     public static StoreException invalidVector() {

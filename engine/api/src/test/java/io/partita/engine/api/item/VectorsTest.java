@@ -48,6 +48,19 @@ class VectorsTest {
     }
 
     @Test
+    void aNumberGetsTheFloatOfItsTextAlsoBetweenTwoFloats() {
+        SplittableRandom random = new SplittableRandom(4);
+        for (int i = 0; i < 100_000; i++) {
+            BigDecimal number = i % 2 == 0
+                    ? BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), random.nextInt(-25, 50))
+                    : BigDecimal.valueOf(random.nextInt(1 << 24, 1 << 25))
+                            .divide(BigDecimal.valueOf(1L << random.nextInt(12)));
+
+            assertThat(Vectors.nearest(number)).as("%s", number).isEqualTo(Float.parseFloat(number.toString()));
+        }
+    }
+
+    @Test
     void aLongListOfNumbersIsTheSameAfterItsEncoding() {
         for (String last : List.of("-0.25", "1e-120", "3.5e38", "0.12345678901234567890123")) {
             List<AttributeValue> numbers =
@@ -58,6 +71,27 @@ class VectorsTest {
                     .get("e");
             assertThat(Vectors.floats(decoded)).isEqualTo(Vectors.floats(list));
             assertThat(decoded).isEqualTo(list).hasSameHashCodeAs(list);
+        }
+    }
+
+    @Test
+    void numbersOfEveryLengthAndScaleFollowEachOtherInALongList() {
+        SplittableRandom random = new SplittableRandom(3);
+        for (int round = 0; round < 200; round++) {
+            List<AttributeValue> elements = new ArrayList<>();
+            for (int left = random.nextInt(64, 100); left > 0; left--) {
+                int scale = random.nextBoolean() ? random.nextInt(-3, 12) : random.nextInt(-80, 80);
+                elements.add(AttributeValue.of(BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), scale)));
+            }
+            if (round % 4 == 0) {
+                elements.set(random.nextInt(elements.size()), AttributeValue.of("text"));
+            }
+            Item item = Item.of(Map.of("e", AttributeValue.of(elements), "other", AttributeValue.of(round)));
+            Item decoded =
+                    Item.of(ItemEncoding.decode(ItemEncoding.encode(item)).attributes());
+
+            assertThat(decoded).isEqualTo(item);
+            assertThat(ItemSize.of(decoded.attributes())).isEqualTo(item.sizeBytes());
         }
     }
 

@@ -21,6 +21,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.load.job.EngineParts;
+import io.partita.engine.partitions.load.job.JobRunner;
 import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
@@ -116,7 +117,7 @@ public final class EmbeddedStore implements CatalogChanges {
             boolean readOnly) {
         this.replica = options.defersIndexes() ? Replica.open(ordered, SET) : Replica.openAlone(ordered);
         this.ordered = ordered;
-        this.graphs = new DerivedGraphs(options.graphs(), DerivedGraphs::daemon);
+        this.graphs = new DerivedGraphs(options.graphs(), JobRunner.stepsOfReplicas());
         if (!readOnly) {
             replica.vectors().derive(graphs, replica.catalog());
         }

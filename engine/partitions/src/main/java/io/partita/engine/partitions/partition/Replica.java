@@ -536,10 +536,13 @@ public final class Replica implements StateMachine {
         settled = !otherMetadata;
         cluster.publish();
         guards.publish();
-        catalog.publish();
-        if (otherMetadata) {
-            touched().follow(catalog());
-            vectors.follow(catalog());
+        // A reader that sees a new vector index has to find its graph too.
+        synchronized (vectors) {
+            catalog.publish();
+            if (otherMetadata) {
+                touched().follow(catalog());
+                vectors.follow(catalog());
+            }
         }
         // Behind the catalog, so that whoever sees that a partition was split also sees the smaller range.
         statistics.publish();

@@ -36,7 +36,7 @@ final class VectorSearches {
 
     private SearchResponse search(Table table, SearchRequest request) {
         VectorDistance distance =
-                SearchValidation.check(table.definition(), request).distance();
+                SearchValidation.check(table.definition(), request).index().distance();
         Map<Integer, List<KeyRange>> bySet = new TreeMap<>();
         for (Partition partition : table.partitions().partitions()) {
             bySet.computeIfAbsent(partition.replicaSetId(), set -> new ArrayList<>())

@@ -1,5 +1,7 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Vectors;
 import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.request.SearchResponse;
@@ -9,8 +11,8 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.expression.ExpressionWriter;
 import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
-import java.util.Objects;
 import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
+import software.amazon.awssdk.services.dynamodb.model.SearchResultItem;
 import software.amazon.awssdk.services.dynamodb.model.SearchVectorsRequest;
 import software.amazon.awssdk.services.dynamodb.model.SearchVectorsResponse;
 
@@ -42,12 +44,18 @@ public record RemoteSearches(Nodes nodes) {
         return new SearchResponse(
                 answer.searchResults().stream()
                         .limit(request.limit())
-                        .map(result -> new SearchResponse.Match(
-                                EngineValues.item(result.item()),
-                                Objects.requireNonNullElse(result.score(), Double.NaN)))
+                        .map(RemoteSearches::match)
                         .toList(),
                 bytes == null ? 0 : bytes.longValue(),
                 false);
+    }
+
+    private static SearchResponse.Match match(SearchResultItem result) {
+        if (result.score() == null || result.score().isNaN()) {
+            throw new StoreException(
+                    ErrorCode.INTERNAL, "The endpoint has answered SearchVectors with a result that has no score");
+        }
+        return new SearchResponse.Match(EngineValues.item(result.item()), result.score());
     }
 
     private static io.partita.engine.api.item.AttributeValue vector(SearchRequest request) {

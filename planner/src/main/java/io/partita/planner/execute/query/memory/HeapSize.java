@@ -1,5 +1,6 @@
 package io.partita.planner.execute.query.memory;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinarySetValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
@@ -54,9 +55,9 @@ public final class HeapSize {
         return OBJECT + of(((ItemRow) row).item());
     }
 
-    /** Decodes an item that is still encoded, and counts both forms. */
+    /** Decodes an item that is still encoded, and then counts both forms. */
     public static long of(Item item) {
-        return OBJECT + map(item.attributes()) + item.sizeBytes();
+        return OBJECT + map(item.attributes()) + (ItemEncoding.isEncoded(item) ? item.sizeBytes() : 0);
     }
 
     /** The array and its values. */

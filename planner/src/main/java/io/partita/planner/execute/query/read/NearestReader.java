@@ -26,8 +26,10 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -116,21 +118,26 @@ final class NearestReader {
 
     /** Returns null if a nearer row than one of these may be missing, or more rows. */
     private @Nullable Cursor<Item> itemsOf(SearchResponse found, float[] vector, int rows, int limit) {
-        Set<PrimaryKey> keys = new LinkedHashSet<>();
+        Map<PrimaryKey, Integer> ranks = new LinkedHashMap<>();
         Set<PrimaryKey> own = new HashSet<>();
+        int rank = 0;
+        double score = Double.NaN;
         for (SearchResponse.Match match : found.matches()) {
-            keys.add(key.keyOf(match.item()));
-            if (Double.isNaN(match.score())) {
+            rank += match.score() == score ? 0 : 1;
+            score = match.score();
+            ranks.putIfAbsent(key.keyOf(match.item()), rank);
+            if (match.isUnseen()) {
                 own.add(key.keyOf(match.item()));
             }
         }
+        boolean isRanked = path.ranks() && own.isEmpty();
         List<Item> items = new ArrayList<>();
         int certain = 0;
         boolean isBeyondBound = false;
-        for (Item item : fetch(List.copyOf(keys))) {
+        for (Item item : fetch(List.copyOf(ranks.keySet()), isRanked)) {
             boolean isStored = own.isEmpty() || !own.contains(key.keyOf(item));
             if (read.qualifies(item)) {
-                items.add(item);
+                items.add(isRanked ? new RankedItem(item, Objects.requireNonNull(ranks.get(key.keyOf(item)))) : item);
                 certain += isStored ? 1 : 0;
             } else if (isStored) {
                 isBeyondBound |= path.bounds().stream()
@@ -153,24 +160,31 @@ final class NearestReader {
     }
 
     /** The read is strong, because an index at Amazon may still have a row that was deleted. */
-    private List<Item> fetch(List<PrimaryKey> keys) {
+    private List<Item> fetch(List<PrimaryKey> keys, boolean omitsVector) {
         TableAccess access = read.access();
+        Projection needed = ReadPaths.of(path.table(), access)
+                .and(key)
+                .and(access.remainder())
+                .projection();
         BatchRead batch = new BatchRead(
                 read.store(),
                 keys.size() <= BatchGetRequest.MAX_KEYS,
                 read.workers().pause(),
                 key,
                 path.table().name(),
-                ReadPaths.of(path.table(), access)
-                        .and(key)
-                        .and(access.remainder())
-                        .projection(),
+                omitsVector ? withoutVector(needed) : needed,
                 true);
         List<Item> items = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += BatchGetRequest.MAX_KEYS) {
             items.addAll(batch.read(keys.subList(from, Math.min(keys.size(), from + BatchGetRequest.MAX_KEYS))));
         }
         return items;
+    }
+
+    private Projection withoutVector(Projection needed) {
+        return Projection.of(needed.paths().stream()
+                .filter(each -> !each.attribute().equals(path.index().attribute()))
+                .toList());
     }
 
     private Cursor<Item> exact() {

@@ -279,7 +279,7 @@ final class StatementStore implements UndoingStore {
         return collection == null ? before.written(table, null, null) : written(table, index, collection.partition());
     }
 
-    /** The keys of all items that the transaction has written follow the stored matches, with NaN as their scores. */
+    /** The keys of all items that the transaction has written follow the stored matches, without scores. */
     @Override
     public SearchResponse search(SearchRequest request) {
         beforeRead();
@@ -293,7 +293,7 @@ final class StatementStore implements UndoingStore {
         }
         KeySchema key = planned(table).key();
         Stream<SearchResponse.Match> own = before.written(table, null, null).stream()
-                .map(item -> new SearchResponse.Match(key.itemOf(item.id().key()), Double.NaN));
+                .map(item -> SearchResponse.Match.unseen(key.itemOf(item.id().key())));
         return new SearchResponse(
                 Stream.concat(stored.matches().stream(), own).toList(), stored.bytes(), stored.isBackfilling());
     }

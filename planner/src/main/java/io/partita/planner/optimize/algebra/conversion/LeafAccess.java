@@ -263,7 +263,11 @@ public final class LeafAccess {
     Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, @Nullable Long limit, @Nullable Scalar kept) {
         ItemSource source = leaf.items().source();
         PushedDown wanted = pushedDown(leaf, List.of(), terms, limit);
-        return ordered(leaf, terms, NearestPaths.choose(source, wanted, kept, source.choose(wanted, estimator)));
+        return ordered(
+                leaf,
+                terms,
+                NearestPaths.choose(
+                        source, wanted, kept, AttributePaths.wholeItem(), source.choose(wanted, estimator)));
     }
 
     /**

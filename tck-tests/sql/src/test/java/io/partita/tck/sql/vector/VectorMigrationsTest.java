@@ -89,6 +89,26 @@ RESTORE TABLE old AS latest""".formatted(misfit))) {
     }
 
     @Test
+    void aRestoreToAnEarlierTimeHasTheDimensionsOfThatTime(@TempDir Path directory) throws Exception {
+        try (Client client = new Client("jdbc:partita:file:" + directory).script("""
+                CREATE TABLE old (id STRING PARTITION KEY) WITH (pitr = true)
+                INSERT INTO old VALUE {'id': 'a', 'e': [1, 2]}
+                CREATE INDEX near ON old USING hnsw (e vector_l2_ops) WITH (dimensions = 2)""")) {
+            Instant before = Instant.now().plusMillis(1);
+            Eventually.holds(() -> assertThat(Instant.now()).isAfter(before.plusMillis(1)));
+            client.script("""
+                    DROP INDEX near
+                    UPDATE old SET e = [1, 2, 3] WHERE id = 'a'
+                    CREATE INDEX near ON old USING hnsw (e vector_l2_ops) WITH (dimensions = 3)
+                    RESTORE TABLE old AS earlier AT TIMESTAMP '%s'""".formatted(before));
+
+            String nearest = "SELECT id FROM earlier ORDER BY e <-> '[0,0]' LIMIT 1";
+            assertThat(client.run(nearest)).containsExactly("a");
+            assertThat(String.join("\n", client.run("EXPLAIN " + nearest))).contains("VectorSearch earlier.near");
+        }
+    }
+
+    @Test
     void thePlanSaysWhyAnIndexIsNotUsed() throws Exception {
         try (Client client = new Client("jdbc:partita:mem:").script(TABLE + INDEX)) {
             Map<String, String> reasons = Map.of(

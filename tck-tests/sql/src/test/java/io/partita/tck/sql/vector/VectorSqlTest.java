@@ -71,6 +71,22 @@ class VectorSqlTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    id FROM items ORDER BY e <-> '[20.2,0]' LIMIT 4 | 20 21 19 22
+    id FROM items ORDER BY e <-> '[20,0]', id DESC LIMIT 5 | 20 21 19 22 18
+    id FROM items ORDER BY e <-> '[20,0]', note LIMIT 4 OFFSET 1 | 19 21 18 22
+    id FROM items ORDER BY e <-> '[20,0]', e <-> '[99,0]' LIMIT 3 | 20 21 19
+    id FROM items WHERE id <> 20 ORDER BY e <-> '[20.2,0]' LIMIT 3 | 21 19 22
+    id FROM items ORDER BY e <-> '[20.2,0]' LIMIT 3 FOR UPDATE | 20 21 19
+    VECTOR_NORM(e)::INT FROM items ORDER BY e <-> '[20.2,0]' LIMIT 3 | 20 21 19
+    7 FROM items ORDER BY e <-> '[20.2,0]' LIMIT 2 | 7 7
+    """)
+    void theOrderIsThatOfTheDistancesWhetherOrNotTheVectorIsRead(String query, String ids) throws SQLException {
+        assertThat(ids("SELECT " + query)).isEqualTo(ids);
+        assertThat(plan("SELECT " + query)).contains("VectorSearch items.near");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
     TRUE | 1 2 3 | true
     label = 7 | 7 17 27 | true
     label = 7 AND tenant = 't0' | 27 57 87 | true

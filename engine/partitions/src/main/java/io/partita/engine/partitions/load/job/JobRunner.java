@@ -15,11 +15,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the jobs that this process has accepted. The leading process also takes over those whose owners are silent. Safe for any number of threads. */
+/**
+ * Runs the jobs that this process has accepted, and the steps of those that each replica does for itself. The leading process also takes over
+ * accepted jobs whose owners are silent. Safe for any number of threads.
+ */
 public final class JobRunner {
     static final Duration BEAT = Duration.ofSeconds(2);
 
@@ -29,6 +35,9 @@ public final class JobRunner {
 
     /** A job holds up to about 50 MB, so further ones wait. */
     private static final int MOST_AT_ONCE = 4;
+
+    private static final int MOST_STEPS_AT_ONCE = 8;
+    private static final ThreadPoolExecutor STEPS = stepThreads();
 
     private final JobContext context;
     private final JobRecords records;
@@ -44,6 +53,26 @@ public final class JobRunner {
         this.records = new JobRecords(records);
         this.leases = new Leases<>(() -> context.host().nanoTime());
         this.tending = context.threads().loop("jobs", BEAT, this::tend);
+    }
+
+    /**
+     * Runs jobs that derive a replica's own files from its items, such as filling a vector index. Nobody can take them over, so they have no record:
+     * they compare the files with the items after a restart. All replicas of the process take turns, step by step, and no step is interrupted.
+     */
+    public static ThreadPoolExecutor stepsOfReplicas() {
+        return STEPS;
+    }
+
+    private static ThreadPoolExecutor stepThreads() {
+        int count = Math.min(MOST_STEPS_AT_ONCE, Runtime.getRuntime().availableProcessors());
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                count, count, BEAT.toSeconds(), TimeUnit.SECONDS, new LinkedBlockingQueue<>(), step -> {
+                    Thread thread = new Thread(step, "partita-job-steps");
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     public void serve(Job.Kind kind, JobWork work) {

@@ -23,6 +23,7 @@ import io.partita.engine.vectors.NearestItems;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -102,7 +103,7 @@ public final class ReplicaVectors {
 
     private IndexedItems itemsOf(Table table, VectorIndex index) {
         KeyRange all = table.items().all();
-        return new IndexedItems(
+        return IndexedItems.of(
                 index,
                 store,
                 all.from(),
@@ -138,13 +139,19 @@ public final class ReplicaVectors {
     /** Searches some ranges of a table. The caller then checks that they are hosted here. */
     public SearchResponse search(Table table, RangeSearch search) {
         SearchRequest request = search.request();
-        VectorIndex index = SearchValidation.check(table.definition(), request);
+        SearchValidation.Target target = SearchValidation.check(table.definition(), request);
+        VectorIndex index = target.index();
+        // Only a search of one range can skip the test of each key, and the ranges of partitions do not touch.
+        boolean isWhole = table.partitions().partitions().stream()
+                .allMatch(each -> search.ranges().covers(table.items().range(each.range())));
         NearestItems nearest = new NearestItems(
                 itemsOf(table, index),
                 request,
-                search.ranges().list().stream()
-                        .map(range -> new NearestItems.Stretch(range.from(), range.to()))
-                        .toList());
+                target.partition(),
+                (isWhole ? List.of(table.items().all()) : search.ranges().list())
+                        .stream()
+                                .map(range -> new NearestItems.Stretch(range.from(), range.to()))
+                                .toList());
         DerivedGraph graph = graphsOf(table).get(index.name());
         if (graph == null) {
             nearest.searchExactly();
@@ -168,8 +175,8 @@ public final class ReplicaVectors {
         return Item.of(values);
     }
 
-    /** The state of the graphs of a table, by the names of their indexes. */
-    public Map<String, IndexDescription> describe(Table table) {
+    /** The state of the graphs of a table, by the names of their indexes. It waits while the replica publishes a catalog. */
+    public synchronized Map<String, IndexDescription> describe(Table table) {
         Map<String, IndexDescription> states = new HashMap<>();
         graphsOf(table).forEach((index, graph) -> states.put(index, graph.description()));
         return states;
