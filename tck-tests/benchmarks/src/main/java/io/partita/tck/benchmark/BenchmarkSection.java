@@ -11,19 +11,12 @@ enum BenchmarkSection {
     TESTING,
     YARDSTICKS,
     PLANNING,
-    TOOLS,
-    METADATA,
-    POOL,
     TPCH,
     JOINS,
-    WIDE,
     RANGES,
     REPORTS,
     SPILL,
-    ACCESS,
     PROTOCOL,
-    SERVED,
-    YCSB,
     APPLICATION,
     PGBENCH,
     SYSBENCH,
@@ -34,13 +27,9 @@ enum BenchmarkSection {
     IMPORTS,
     REPLICATED,
     CLUSTER,
-    READS,
-    LOOKUPS,
-    GROWTH,
     SPLITS,
     REPLACEMENT,
     TRANSACTIONS,
-    SNAPSHOTS,
     CONSTRAINTS,
     LARGE,
     ONLINE,
@@ -49,7 +38,6 @@ enum BenchmarkSection {
     CHANGES,
     CACHE,
     REGIONS,
-    CAPACITY,
     RELEASE,
     STATEMENTS;
 
@@ -67,7 +55,6 @@ enum BenchmarkSection {
         return switch (this) {
             case SPILL -> List.of("-Xmx256m");
             case CONSTRAINTS, LARGE -> List.of("-Xmx512m");
-            case GROWTH -> List.of("-Xmx512m", "-XX:+UseSerialGC");
             default -> List.of();
         };
     }
@@ -78,21 +65,12 @@ enum BenchmarkSection {
             case TESTING -> TestServerStart.run(settings, report);
             case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();
-            case TOOLS -> new ToolPlanning(report).run();
-            case METADATA -> new MetadataListing(settings, report, directory).run();
-            case POOL -> new PooledConnections(settings, report, directory.resolve("pool")).run();
             case TPCH -> new TpchQueries(settings, report).run();
             case JOINS -> new JoinQueries(settings, report).run();
-            case WIDE -> new WideRows(settings, report).run();
             case RANGES -> new OrderedReads(settings, report, Contender.all(directory)).run();
             case REPORTS -> new ReportQueries(report, directory).run();
             case SPILL -> new SpilledQueries(report).run();
-            case ACCESS -> new RequestAccess(settings, report).run();
             case PROTOCOL -> new Protocol(settings, report, directory).run();
-            case SERVED ->
-                ServerComparison.run(
-                        settings, report, directory.resolve("served"), new ServedStatements(settings.rows()));
-            case YCSB -> ServerComparison.run(settings, report, directory.resolve("ycsb"), new Ycsb(settings.rows()));
             case APPLICATION ->
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
             case PGBENCH -> new PgbenchRates(settings, report, directory).run();
@@ -104,13 +82,9 @@ enum BenchmarkSection {
             case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();
             case REPLICATED -> new ReplicatedSql(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
-            case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
-            case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));
-            case GROWTH -> new Growth(settings, report, directory.resolve("growth")).run();
             case SPLITS -> new Splits(report, directory.resolve("splits")).run();
             case REPLACEMENT -> new Replacement(report, directory.resolve("replacement")).run();
             case TRANSACTIONS -> new Transactions(settings, report, directory.resolve("transactions")).run();
-            case SNAPSHOTS -> new SnapshotsBesideWrites(settings, report, directory.resolve("snapshots")).run();
             case CONSTRAINTS -> new Constraints(settings, report, directory).run();
             case LARGE -> new LargeTransactions(settings, report, directory).run();
             case VECTORS -> new NearestImages(report, directory).run();
@@ -119,7 +93,6 @@ enum BenchmarkSection {
             case CHANGES -> new Changes(settings, report, directory).run();
             case CACHE -> new CachedReads(settings, report, directory).run();
             case REGIONS -> new ReplicationLag(settings, report, directory).run();
-            case CAPACITY -> new Throttles(report).run();
             case RELEASE -> new BesideRelease(settings, report, directory).run();
             case STATEMENTS -> new Statements(settings, report, Contender.all(directory)).run();
         }

@@ -33,10 +33,6 @@ final class ServedPeer implements AutoCloseable {
         return ours("Partita (mem)", List.of("--memory"));
     }
 
-    static ServedPeer throttling() throws IOException {
-        return ours("Partita (mem, throttling)", List.of("--memory", "--throttle"));
-    }
-
     static ServedPeer onDisk(Path directory) throws IOException {
         return ours("Partita (file)", List.of("--data", directory.toString()));
     }

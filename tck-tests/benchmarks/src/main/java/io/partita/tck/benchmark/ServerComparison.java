@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 
-/** Two servers of Partita, one of which checks signatures, beside PostgreSQL. All are durable processes on the loopback network. */
+/** Partita beside PostgreSQL. Both are durable processes on the loopback network. */
 final class ServerComparison {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -59,23 +59,7 @@ final class ServerComparison {
         this.servers = servers;
     }
 
-    static void run(Settings settings, Report report, Path directory, Section section) throws Exception {
-        Files.createDirectories(directory);
-        try (ServingProcess open = start(directory.resolve("open"), "--no-auth");
-                ServingProcess signed = start(directory.resolve("signed"));
-                PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
-
-            section.run(new ServerComparison(
-                    settings,
-                    report,
-                    List.of(
-                            new Server("PostgreSQL", () -> peer.connect("")),
-                            new Server("Partita", () -> DriverManager.getConnection(open.url() + "?execution=driver")),
-                            signed("Partita, signed", signed.url() + "?execution=driver", directory))));
-        }
-    }
-
-    /** The same for one server with users, which runs the statements in its sessions. */
+    /** Measures one server with users, which runs the statements in its sessions. */
     static void runInSessions(Settings settings, Report report, Path directory, Section section) throws Exception {
         Files.createDirectories(directory);
         try (ServingProcess signed = start(directory.resolve("signed"));
@@ -102,11 +86,6 @@ final class ServerComparison {
                         new Server("Partita", () -> DriverManager.getConnection(url))));
     }
 
-    /** One database that runs already, for a section that only loads it here. */
-    static ServerComparison of(Settings settings, Report report, String name, Callable<Connection> connecting) {
-        return new ServerComparison(settings, report, List.of(new Server(name, connecting)));
-    }
-
     private static Server signed(String name, String url, Path directory) throws IOException {
         Properties key = new Properties();
         key.load(new StringReader(Files.readString(directory.resolve("signed/credentials/admin.env"))
@@ -117,19 +96,13 @@ final class ServerComparison {
                         url, key.getProperty("AWS_ACCESS_KEY_ID"), key.getProperty("AWS_SECRET_ACCESS_KEY")));
     }
 
-    private static ServingProcess start(Path data, String... options) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("server", "--data=" + data));
-        arguments.addAll(List.of(options));
-        return new ServingProcess(FreePorts.one(), Path.of(data + ".log"), arguments)
+    private static ServingProcess start(Path data) throws Exception {
+        return new ServingProcess(FreePorts.one(), Path.of(data + ".log"), List.of("server", "--data=" + data))
                 .launch()
                 .awaitReady();
     }
 
     /** Creates a table on each server, and fills it. */
-    void load(String definition, String insertion, Binding binding) throws Exception {
-        load(List.of(definition), insertion, settings.rows(), binding);
-    }
-
     void load(List<String> definitions, String insertion, int rows, Binding binding) throws Exception {
         loadedRows += rows;
         for (Server server : servers) {

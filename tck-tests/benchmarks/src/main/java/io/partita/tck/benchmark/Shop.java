@@ -23,13 +23,13 @@ final class Shop implements ServerComparison.Section {
     private static final String LOWER_STOCK = "UPDATE goods SET stock = stock - 1 WHERE id = ?";
     private static final String ADD_LINE = "INSERT INTO sale_lines VALUES (?, ?, ?, 1)";
 
-    static final ServerComparison.Work BY_KEY =
+    private static final ServerComparison.Work BY_KEY =
             query("SELECT buyer, placed FROM sales WHERE id = ?", random -> List.of(random.nextInt(SALES)));
-    static final ServerComparison.Work BY_MAIL =
+    private static final ServerComparison.Work BY_MAIL =
             query("SELECT id, name FROM buyers WHERE mail = ?", random -> List.of(mail(random.nextInt(BUYERS))));
-    static final ServerComparison.Work BY_BUYER =
+    private static final ServerComparison.Work BY_BUYER =
             query("SELECT id, placed FROM sales WHERE buyer = ?", random -> List.of(random.nextInt(BUYERS)));
-    static final ServerComparison.Work JOINED = query("""
+    private static final ServerComparison.Work JOINED = query("""
             SELECT s.placed, b.name, l.amount, g.name FROM sales s JOIN buyers b ON b.id = s.buyer
             JOIN sale_lines l ON l.sale = s.id JOIN goods g ON g.id = l.good WHERE s.id = ?
             """, random -> List.of(random.nextInt(SALES)));
