@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 public record IndexedItems(
         VectorIndex index, OrderedReads store, byte[] from, byte[] to, Function<byte[], Item> reading, long meaning) {
 
-    /** @param generation differs when the same bytes mean another item */
+    /** Derives the meaning from the index, and from a generation that differs when the same bytes mean another item. */
     public static IndexedItems of(
             VectorIndex index,
             OrderedReads store,
