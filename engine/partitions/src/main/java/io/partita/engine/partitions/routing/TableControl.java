@@ -84,7 +84,7 @@ public final class TableControl {
         this.sets = sets;
         this.clock = clock;
         this.partitionsPerTable = partitionsPerTable;
-        this.vectors = new VectorIndexControl(this, catalog, sets);
+        this.vectors = new VectorIndexControl(this, catalog, changes, sets);
     }
 
     RoutedWatch watch() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, drops and describes vector indexes. They are settings of their table, and each replica derives their graphs by itself. */
-record VectorIndexControl(TableControl tables, CatalogSource catalog, ReplicaSets sets) {
+record VectorIndexControl(TableControl tables, CatalogSource catalog, CatalogChanges changes, ReplicaSets sets) {
 
     /** The pauses between two looks at a new index grow up to that of this attempt. */
     private static final int SLOWEST_LOOK = 50;
@@ -82,8 +82,7 @@ record VectorIndexControl(TableControl tables, CatalogSource catalog, ReplicaSet
                 .vectorIndexes()
                 .forEach(index -> indexes.put(index.name(), new IndexDescription(Status.ACTIVE, Size.ZERO)));
         for (int set : indexes.isEmpty() ? Set.<Integer>of() : table.sets()) {
-            sets.set(set)
-                    .vectorStates(table.id())
+            statesIn(set, table, indexes.keySet())
                     .forEach((name, part) -> indexes.computeIfPresent(
                             name,
                             (same, sum) -> new IndexDescription(
@@ -91,5 +90,15 @@ record VectorIndexControl(TableControl tables, CatalogSource catalog, ReplicaSet
                                     sum.size().plus(part.size()))));
         }
         return indexes;
+    }
+
+    /** An index without a graph counts as active, as in a fork. But the set may only be about to learn of it. */
+    private Map<String, IndexDescription> statesIn(int set, Table table, Set<String> names) {
+        Map<String, IndexDescription> states = sets.set(set).vectorStates(table.id());
+        if (states.keySet().containsAll(names) || table.isFork()) {
+            return states;
+        }
+        changes.awaitAdopted(table);
+        return sets.set(set).vectorStates(table.id());
     }
 }
