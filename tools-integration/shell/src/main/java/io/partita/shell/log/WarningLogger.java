@@ -22,6 +22,9 @@ final class WarningLogger extends LegacyAbstractLogger {
     /** This bounds the log and the memory if a library puts values into its patterns. */
     static final int MAX_KINDS = 32;
 
+    /** JRaft reports this at each start, because Partita keeps it from handling signals. */
+    private static final String EXPECTED = "Fail to add signal.";
+
     private final transient LongSupplier nanoTime;
     private final transient Map<String, Long> loggedAt = new HashMap<>();
 
@@ -37,7 +40,7 @@ final class WarningLogger extends LegacyAbstractLogger {
             String pattern,
             Object @Nullable [] arguments,
             @Nullable Throwable failure) {
-        if (admit(pattern)) {
+        if (!pattern.equals(EXPECTED) && admit(pattern)) {
             Logger.getLogger(name)
                     .logp(
                             java.util.logging.Level.WARNING,

@@ -38,6 +38,13 @@ class LibraryLogsTest {
     }
 
     @Test
+    void theIntendedFailureToHandleSignalsIsNoWarning() {
+        logger.error("Fail to add signal.", new IllegalStateException("signals are left to the JVM"));
+
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
     void aWarningIsRepeatedOnceAMinute() {
         for (int second = 0; second < 150; second++) {
             nanos.set(TimeUnit.SECONDS.toNanos(second));
