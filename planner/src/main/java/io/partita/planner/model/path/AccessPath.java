@@ -275,6 +275,7 @@ public sealed interface AccessPath {
      * @param rows how many are wanted
      * @param searched the part of the predicate that the index tests, or null
      * @param bounds the conjuncts that only keep distances below some limit
+     * @param hasTieBreaker whether further terms of the order choose among the rows of equal distances
      * @param ranks whether only the first term of the sort above it reads the vector, so that the order of the index can replace it
      * @param exact finds all rows, where the index cannot answer
      */
@@ -285,6 +286,7 @@ public sealed interface AccessPath {
             Scalar rows,
             @Nullable Scalar searched,
             List<DistanceBound> bounds,
+            boolean hasTieBreaker,
             boolean ranks,
             AccessChoice exact)
             implements AccessPath {

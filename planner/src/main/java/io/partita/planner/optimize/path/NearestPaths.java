@@ -110,9 +110,9 @@ public final class NearestPaths {
         List<String> filters =
                 index.searchSchema().stream().map(KeySchema.KeyAttribute::name).toList();
         List<Scalar> tested = tested();
-        if (!order.ascending() || comparedWith(order.value()) == null) {
+        if (!order.ascending() || order.nullsFirst() || comparedWith(order.value()) == null) {
             return "serves only ORDER BY " + index.attribute() + " "
-                    + VectorOperator.of(index.distance()).sign() + " a vector, ascending";
+                    + VectorOperator.of(index.distance()).sign() + " a vector, ascending and with NULL last";
         } else if (kept == null
                 || (kept instanceof Scalar.Constant
                         && Objects.requireNonNullElse(wanted.rows(), 0L) > SearchRequest.MAX_RESULTS)) {
@@ -157,6 +157,7 @@ public final class NearestPaths {
                         kept,
                         PredicateSimplifier.conjunction(tested()),
                         bounds,
+                        wanted.order().size() > 1,
                         !otherwise.isWhole() && !otherwise.attributes().contains(index.attribute()),
                         exact),
                 null,

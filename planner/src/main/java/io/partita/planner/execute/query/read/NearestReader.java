@@ -73,7 +73,9 @@ final class NearestReader {
         if (rows <= 0 || condition.equals(SearchConditions.NEVER)) {
             return Cursor.empty();
         }
-        for (int limit = rows; ; limit = SearchRequest.MAX_RESULTS) {
+        // One more row shows whether the last distance is shared with rows that the next term of the order may prefer.
+        int first = Math.min(SearchRequest.MAX_RESULTS, path.hasTieBreaker() ? rows + 1 : rows);
+        for (int limit = first; ; limit = SearchRequest.MAX_RESULTS) {
             SearchResponse found;
             try {
                 found = search(vector, limit, condition);
@@ -121,15 +123,19 @@ final class NearestReader {
         Map<PrimaryKey, Integer> ranks = new LinkedHashMap<>();
         Set<PrimaryKey> own = new HashSet<>();
         int rank = 0;
+        int lastRank = 0;
         double score = Double.NaN;
         for (SearchResponse.Match match : found.matches()) {
             rank += match.score() == score ? 0 : 1;
             score = match.score();
             ranks.putIfAbsent(key.keyOf(match.item()), rank);
+            lastRank = match.isUnseen() ? lastRank : rank;
             if (match.isUnseen()) {
                 own.add(key.keyOf(match.item()));
             }
         }
+        boolean isFull = found.matches().size() - own.size() >= limit;
+        boolean mayLackTies = path.hasTieBreaker() && isFull && limit < SearchRequest.MAX_RESULTS;
         boolean isRanked = path.ranks() && own.isEmpty();
         List<Item> items = new ArrayList<>();
         int certain = 0;
@@ -137,8 +143,9 @@ final class NearestReader {
         for (Item item : fetch(List.copyOf(ranks.keySet()), isRanked)) {
             boolean isStored = own.isEmpty() || !own.contains(key.keyOf(item));
             if (read.qualifies(item)) {
-                items.add(isRanked ? new RankedItem(item, Objects.requireNonNull(ranks.get(key.keyOf(item)))) : item);
-                certain += isStored ? 1 : 0;
+                int itemRank = Objects.requireNonNull(ranks.get(key.keyOf(item)));
+                items.add(isRanked ? new RankedItem(item, itemRank) : item);
+                certain += isStored && !(mayLackTies && itemRank == lastRank) ? 1 : 0;
             } else if (isStored) {
                 isBeyondBound |= path.bounds().stream()
                         .anyMatch(bound -> isOf(bound, vector) && !read.isTrue(bound.conjunct(), item));
@@ -146,7 +153,7 @@ final class NearestReader {
         }
         if (certain >= rows || isBeyondBound) {
             return Cursor.of(items);
-        } else if (found.matches().size() - own.size() >= limit) {
+        } else if (isFull) {
             return null;
         }
         return items.size() < rows && path.table().description().size().items() <= SMALL_TABLE

@@ -73,6 +73,10 @@ class VectorSqlTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
     id FROM items ORDER BY e <-> '[20.2,0]' LIMIT 4 | 20 21 19 22
     id FROM items ORDER BY e <-> '[20,0]', id DESC LIMIT 5 | 20 21 19 22 18
+    id FROM items ORDER BY e <-> '[20,0]', id LIMIT 2 | 20 19
+    id FROM items ORDER BY e <-> '[20,0]', id DESC LIMIT 2 | 20 21
+    id FROM items ORDER BY e <-> '[20.5,0]', id LIMIT 1 OFFSET 2 | 19
+    id FROM items ORDER BY e <-> '[20.5,0]', id DESC LIMIT 1 OFFSET 2 | 22
     id FROM items ORDER BY e <-> '[20,0]', note LIMIT 4 OFFSET 1 | 19 21 18 22
     id FROM items ORDER BY e <-> '[20,0]', e <-> '[99,0]' LIMIT 3 | 20 21 19
     id FROM items WHERE id <> 20 ORDER BY e <-> '[20.2,0]' LIMIT 3 | 21 19 22
@@ -83,6 +87,26 @@ class VectorSqlTest {
     void theOrderIsThatOfTheDistancesWhetherOrNotTheVectorIsRead(String query, String ids) throws SQLException {
         assertThat(ids("SELECT " + query)).isEqualTo(ids);
         assertThat(plan("SELECT " + query)).contains("VectorSearch items.near");
+    }
+
+    @Test
+    void aFurtherTermOfTheOrderChoosesAmongEqualVectors() throws SQLException {
+        client.run("UPDATE items SET e = '[0,0]' WHERE id > 120");
+
+        assertThat(ids("SELECT id FROM items ORDER BY e <-> '[0,0]', id LIMIT 2"))
+                .isEqualTo("121 122");
+        assertThat(ids("SELECT id FROM items ORDER BY e <-> '[0,0]', id LIMIT 2 OFFSET 2"))
+                .isEqualTo("123 124");
+        assertThat(ids("SELECT id, e FROM items ORDER BY e <-> '[0,0]', id DESC LIMIT 1"))
+                .startsWith("150");
+    }
+
+    @Test
+    void rowsWithoutAVectorComeFirstIfTheOrderSaysSo() throws SQLException {
+        client.run("UPDATE items SET e = NULL WHERE id = 99");
+
+        assertThat(ids("SELECT id FROM items ORDER BY e <-> '[0,0]' NULLS FIRST LIMIT 2"))
+                .isEqualTo("99 1");
     }
 
     @ParameterizedTest
