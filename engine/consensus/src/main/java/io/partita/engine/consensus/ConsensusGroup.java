@@ -70,6 +70,9 @@ public interface ConsensusGroup extends ReplicationGroup {
     /** Ends when a leader has applied the entries that it has committed so far. It does not show that this member still leads. */
     Pending<@Nullable Void> beginCommitBarrier();
 
+    /** Whether such a barrier would end at once. */
+    boolean hasAppliedCommitted();
+
     /** Whether this member leads, as far as it knows. */
     boolean isLeader();
 

@@ -57,6 +57,7 @@ public final class RaftGroup implements ConsensusGroup {
     private final BytesInFlight inFlight;
     private final GroupState state;
     private final Node node;
+    private final CommitIndex committed;
     private final Membership membership;
     private final Executor background;
     private final RaftConnections connections;
@@ -65,7 +66,7 @@ public final class RaftGroup implements ConsensusGroup {
     private final UnattendedProposals unattended;
     private final ReadRounds reads;
 
-    /** JRaft shows its commit index only to reads. The witness confirms the leader, so their safety does not rest on the lease. */
+    /** These wait until committed entries are applied. The witness confirms the leader, so their safety does not rest on the lease. */
     private final ReadRounds witnessedReads;
 
     private final Consumer<RaftGroup> onClose;
@@ -83,6 +84,7 @@ public final class RaftGroup implements ConsensusGroup {
         this.inFlight = new BytesInFlight(options.bytesInFlight());
         this.state = state;
         this.node = node;
+        this.committed = new CommitIndex(node);
         this.membership = new Membership(name, node, options.patience());
         this.background = member.background();
         this.connections = new RaftConnections(node);
@@ -348,7 +350,12 @@ public final class RaftGroup implements ConsensusGroup {
     @Override
     public Pending<@Nullable Void> beginCommitBarrier() {
         checkOpen();
-        return node.getLastLogIndex() <= node.getLastAppliedLogIndex() ? Pending.of(null) : passed(witnessedReads);
+        return hasAppliedCommitted() ? Pending.of(null) : passed(witnessedReads);
+    }
+
+    @Override
+    public boolean hasAppliedCommitted() {
+        return committed.get() <= node.getLastAppliedLogIndex();
     }
 
     private Pending<@Nullable Void> passed(ReadRounds rounds) {

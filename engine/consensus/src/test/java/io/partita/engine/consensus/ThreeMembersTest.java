@@ -3,17 +3,21 @@ package io.partita.engine.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +115,45 @@ class ThreeMembersTest {
                             cluster.peer((leader + 1) % 3),
                             cluster.group(leader).witnessTerm()))
                     .isFalse();
+        }
+    }
+
+    @Test
+    void aLeaderWaitsForACommittedEntryThatItIsApplying() {
+        try (LocalCluster cluster = LocalCluster.started(directory, 3)) {
+            cluster.apply(Rows.createTable());
+            Thread test = Thread.currentThread();
+            boolean hasApplied = LocalCluster.await("the applying thread ends a write", () -> {
+                CompletableFuture<@Nullable Boolean> seen = new CompletableFuture<>();
+                RaftGroup leader = cluster.group(cluster.leader());
+                try {
+                    Pending<Result> write = leader.begin(Rows.put(leader.replica(), "a", 1));
+                    write.onEnd(() ->
+                            seen.complete(Thread.currentThread().equals(test) ? null : leader.hasAppliedCommitted()));
+                    Boolean during = seen.join();
+                    return write.map(written -> during).get();
+                } catch (StoreException ofAnElection) {
+                    return null;
+                }
+            });
+            assertThat(hasApplied).isFalse();
+        }
+    }
+
+    @Test
+    void aLeaderDoesNotWaitForAnEntryWithoutAMajority() {
+        ConsensusOptions patient = new ConsensusOptions(
+                Duration.ofSeconds(4), Duration.ofSeconds(5), null, 32 << 20, SnapshotOptions.DEFAULT);
+        try (LocalCluster cluster = LocalCluster.started(directory, 3, patient)) {
+            cluster.apply(Rows.createTable());
+            int node = cluster.leader();
+            RaftGroup leader = cluster.group(node);
+            cluster.catchUp(node);
+            cluster.kill((node + 1) % 3);
+            cluster.kill((node + 2) % 3);
+            Pending<Result> unused = leader.begin(Rows.put(leader.replica(), "a", 1));
+            LocalCluster.awaitTrue("the log has the entry", () -> leader.entriesWaiting() > 0);
+            LocalCluster.awaitTrue("all that is committed is applied", leader::hasAppliedCommitted);
         }
     }
 

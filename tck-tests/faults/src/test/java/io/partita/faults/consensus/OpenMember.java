@@ -94,6 +94,11 @@ final class OpenMember implements ConsensusGroup {
     }
 
     @Override
+    public boolean hasAppliedCommitted() {
+        return appliedEntry() >= member.commit();
+    }
+
+    @Override
     public Replica replica() {
         return member.store().replica();
     }

@@ -240,7 +240,7 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
     /** Works as {@link io.partita.engine.cluster.replicaset.HostedReplicaSets#witnessedAtOnce} says. */
     @Nullable
     ReplicaSet witnessedAtOnce(HostAndPort member, long term) {
-        if (marks.hasMarks() || group.entriesWaiting() > 0) {
+        if (marks.hasMarks() || !group.hasAppliedCommitted()) {
             return null;
         }
         Pending<@Nullable Void> barrier = beginBarrier(member, term);
