@@ -39,6 +39,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(2);
+
+    /** While writes go on, rounds begin so many times their own duration apart. The records of that time then share their log entries. */
+    private static final int SPACING = 4;
+
+    private static final Duration LONGEST_DELAY = Duration.ofMillis(100);
+
+    /** So many records of a partition are worth a round at once. */
+    private static final int MANY_RECORDS = 100;
+
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** A partition of an index is changing sets. */
@@ -62,6 +71,8 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
 
     /** Why the last work did not come to its end, or null if it did. */
     private volatile @Nullable RuntimeException lastFailure;
+
+    private volatile Duration delay = DELAY;
 
     /**
      * How long others wait for indexes.
@@ -121,17 +132,20 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
 
     /** Starts to take in changes soon, unless this is paused; quick, and safe to call from anywhere. */
     public void wake() {
-        loop.wakeAfter(DELAY);
+        loop.wakeAfter(delay);
     }
 
     private @Nullable Duration work() {
-        takeInChanges();
+        long spacing = SPACING * takeInChanges();
+        delay = source.changes().isEmpty()
+                ? DELAY
+                : Duration.ofNanos(Math.max(DELAY.toNanos(), Math.min(spacing, LONGEST_DELAY.toNanos())));
         fillIndexes();
         countAgain();
         partitions.keySet().removeIf(partition -> source.place(partition) == null);
         lastFailure = null;
         // Another thread may have been at work on a partition, and not have finished.
-        return hasBacklog() ? DELAY : null;
+        return hasBacklog() ? delay : null;
     }
 
     private boolean hasBacklog() {
@@ -144,16 +158,29 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         return failure instanceof StoreException refusal && refusal.code() == ErrorCode.MOVED ? MOVING : RETRY;
     }
 
-    private void takeInChanges() {
-        boolean moved = true;
-        while (moved && loop.isActive()) {
-            moved = false;
-            for (List<PartitionMaintenance> ofTable : waitingByTable()) {
-                for (Iterator<PartitionMaintenance> rest = ofTable.iterator(); rest.hasNext(); ) {
-                    moved |= PartitionMaintenance.tryAdvance(rest, new MaintenanceRound(source));
-                }
+    /** Takes in changes until few are left, and returns how many nanoseconds the last round took. */
+    private long takeInChanges() {
+        long start;
+        do {
+            start = waits.nanoTime().getAsLong();
+        } while (loop.isActive() && advanceAll() && hasManyRecords());
+        return waits.nanoTime().getAsLong() - start;
+    }
+
+    private boolean advanceAll() {
+        boolean moved = false;
+        for (List<PartitionMaintenance> ofTable : waitingByTable()) {
+            for (Iterator<PartitionMaintenance> rest = ofTable.iterator(); rest.hasNext(); ) {
+                moved |= PartitionMaintenance.tryAdvance(rest, new MaintenanceRound(source));
             }
         }
+        return moved;
+    }
+
+    private boolean hasManyRecords() {
+        int enough = Math.min(MANY_RECORDS, bounds.maxBacklog() / 2);
+        return source.changes().waiting().stream()
+                .anyMatch(partition -> source.changes().backlog(partition) >= enough);
     }
 
     /** Tables share no round. Otherwise an index that cannot be reached would keep the readers and writers of other tables from taking their turn. */

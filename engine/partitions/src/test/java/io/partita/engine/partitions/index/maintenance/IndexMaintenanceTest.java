@@ -25,12 +25,18 @@ import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -123,6 +129,49 @@ final class IndexMaintenanceTest {
         assertThat(written).allMatch(item -> item.equals(set.get(Objects.requireNonNull(index.keyOf(item)), false)));
         assertThat(replica.changes().waiting()).isEmpty();
         assertThat(requests).hasValue(expectedRequests);
+    }
+
+    /** The first round leaves the record in the log until the second one removes it, so it ends as a round among steady writes does. */
+    @ParameterizedTest
+    @CsvSource({"0, 2", "5, 20", "60, 100"})
+    void roundsKeepApartByTheirDuration(int roundMillis, int delayMillis) {
+        apply(new CatalogCommand.CreateTable(DEFINITION, Instant.EPOCH, 1, Placement.EMBEDDED));
+        Table table = Objects.requireNonNull(replica.catalog().table("table"));
+        Item item = Samples.item("pk", "a", "g", "x");
+        apply(new ItemCommand.PutItem(Objects.requireNonNull(table.items().keyOf(item)), item, null, false));
+        LocalReplicaSet set = new LocalReplicaSet(
+                new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> replica, IndexBacklog.IGNORED);
+        AtomicLong nanos = new AtomicLong();
+        ReplicaSets slow = id -> {
+            nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(roundMillis));
+            return set;
+        };
+        List<Long> delays = new ArrayList<>();
+        Queue<Runnable> rounds = new ArrayDeque<>();
+        ScheduledExecutorService byHand = new ScheduledThreadPoolExecutor(0) {
+            @Override
+            public ScheduledFuture<?> schedule(Runnable round, long delay, TimeUnit unit) {
+                delays.add(unit.toMillis(delay));
+                rounds.add(round);
+                return super.schedule(() -> {}, 0, unit);
+            }
+        };
+        try (IndexMaintenance maintenance = new IndexMaintenance(
+                new IndexSource(0, () -> replica, slow),
+                (filled, index) -> {},
+                byHand,
+                new IndexMaintenance.Bounds(Duration.ofHours(1), 1_000, Duration.ofHours(1)),
+                new IndexMaintenance.Waits(nanos::get, ReentrantLock::new))) {
+            maintenance.resume();
+            while (!rounds.isEmpty()) {
+                rounds.remove().run();
+            }
+            maintenance.wake();
+        } finally {
+            byHand.shutdownNow();
+        }
+        assertThat(replica.changes().waiting()).isEmpty();
+        assertThat(delays).containsExactly(2L, (long) delayMillis, 2L);
     }
 
     private IndexMaintenance maintenance(ReplicaSets sets, ScheduledExecutorService executor) {
