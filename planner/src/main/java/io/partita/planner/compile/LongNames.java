@@ -23,16 +23,18 @@ import java.util.stream.Stream;
 
 /** Cuts the names of a statement to 63 bytes, as PostgreSQL does. An object that has a longer name stays within reach. */
 final class LongNames {
-    private static final Pattern SUSPECT = Pattern.compile("\\w[\\w$]{63}|\"[^\"]{64}|[^\\p{ASCII}]");
+
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}\\p{M}_$]*+");
     private static final Pattern DRAW = Pattern.compile("(?i)NEXTVAL\\s*+\\(\\s*+'(?:public\\.)?\"?([^'\"]++)(\"?')");
     private static final Pattern OF_DOCUMENT_TABLE = Pattern.compile("(?i)\\bPARTITION\\s+KEY\\b");
+
+    private static final char LAST_ASCII = 127;
 
     private LongNames() {}
 
     /** Returns the text with blanks in the place of what is cut, so that all positions hold. */
     static String cut(String text, SqlCatalog catalog) {
-        if (!SUSPECT.matcher(text).find() || OF_DOCUMENT_TABLE.matcher(text).find()) {
+        if (!mayHaveOne(text) || OF_DOCUMENT_TABLE.matcher(text).find()) {
             return text;
         }
         List<ScriptReader.Piece> tokens = ScriptReader.tokens(text).toList();
@@ -40,6 +42,25 @@ final class LongNames {
                 cutSequences(text, tokens, catalog),
                 tokens.stream().filter(LongNames::isName).toList(),
                 catalog);
+    }
+
+    /** Each statement passes here, with all its literals. A regular expression would take most of the time to compile a large INSERT. */
+    private static boolean mayHaveOne(String text) {
+        int word = 0;
+        int quoted = -1;
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            word = next == '_' || next == '$' || Character.isLetterOrDigit(next) ? word + 1 : 0;
+            if (next == '"') {
+                quoted = 0;
+            } else if (quoted >= 0) {
+                quoted++;
+            }
+            if (next > LAST_ASCII || word > NameLength.LIMIT || quoted > NameLength.LIMIT) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A default or a view keeps the text of NEXTVAL, and its dependency is read from there. */
