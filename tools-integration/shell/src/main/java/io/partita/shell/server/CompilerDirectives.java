@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps HotSpot's optimizing compiler away from a node's code for networks and consensus. On few cores that compiler competes with the
  * requests for minutes, during which they run in slow, profiling code. Unlike the JVM's limits on inlining, directives (JEP 165)
- * leave the code of scans as it is, and need no option on the command line. The first directive that matches a method applies.
+ * need no option on the command line, so they serve a node that the launcher has not started. The first directive that matches a method applies.
  */
 final class CompilerDirectives {
     static final String PROPERTY = "partita.compiler";
@@ -51,8 +51,15 @@ final class CompilerDirectives {
         }
     }
 
-    /** Adds them to this JVM. A node also works on one that takes none. */
+    /**
+     * Adds them to this JVM, unless its inlining is limited. That shortens the warm-up as much, and the node is faster afterwards.
+     * A node also works on a JVM that takes no directives.
+     */
     static void install() {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.startsWith("-XX:FreqInlineSize="))) {
+            return;
+        }
         try {
             String answer = add();
             if (!answer.contains("directives added")) {

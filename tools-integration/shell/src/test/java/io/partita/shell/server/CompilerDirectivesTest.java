@@ -29,10 +29,10 @@ final class CompilerDirectivesTest {
                         null));
     }
 
-    private static String outputWith(String property) throws IOException, InterruptedException {
+    private static String outputWith(String option) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-D" + property,
+                        option,
                         "-cp",
                         System.getProperty("java.class.path"),
                         CompilerDirectivesTest.class.getName())
@@ -47,22 +47,27 @@ final class CompilerDirectivesTest {
     void aJvmWithoutOptionsTakesThem(@TempDir Path directory) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("two words"));
 
-        assertThat(outputWith("java.io.tmpdir=" + temporary))
+        assertThat(outputWith("-Djava.io.tmpdir=" + temporary))
                 .contains("io/netty/*.*", "Exclude:true")
                 .doesNotContain("has taken no", "quick or full");
         assertThat(temporary).isEmptyDirectory();
     }
 
     @Test
+    void aJvmWithLessInliningTakesNone() throws Exception {
+        assertThat(outputWith("-XX:FreqInlineSize=100")).doesNotContain("Exclude:true", "has taken no");
+    }
+
+    @Test
     void aFailureOnlyWarns(@TempDir Path directory) throws Exception {
-        assertThat(outputWith("java.io.tmpdir=" + directory.resolve("missing")))
+        assertThat(outputWith("-Djava.io.tmpdir=" + directory.resolve("missing")))
                 .contains("has taken no")
                 .doesNotContain("Exclude:true");
     }
 
     @Test
     void anUnknownSettingOnlyWarnsAServer() throws Exception {
-        assertThat(outputWith(CompilerDirectives.PROPERTY + "=fast"))
+        assertThat(outputWith("-D" + CompilerDirectives.PROPERTY + "=fast"))
                 .contains("must be quick or full, not fast; the server starts with its default");
     }
 
