@@ -21,6 +21,7 @@ public record StoreBudget(
         long rangeCacheBytes,
         @Nullable Path sharedIn) {
     private static final long MEGABYTE = 1 << 20;
+    private static final long HEAP_OF_STATEMENTS = 2_048 * MEGABYTE;
 
     /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows, and of ranges a sixteenth of the heap, up to 256 MB. */
     public static final StoreBudget DEFAULT = new StoreBudget(
@@ -45,13 +46,20 @@ public record StoreBudget(
         }
     }
 
+    /** This budget for a process that has no other use for its heap. Ranges may then take two fifths of the heap beyond 2 GB. */
+    public StoreBudget owningHeap(long heapBytes) {
+        long spare = Math.max(0, heapBytes - HEAP_OF_STATEMENTS) / 5 * 2;
+        return new StoreBudget(
+                blockCacheBytes, writeBufferBytes, rowCacheBytes, Math.max(rangeCacheBytes, spare), sharedIn);
+    }
+
     /**
-     * Divides one size among the caches. Rows and ranges get three quarters of it, up to a quarter of the heap, and blocks get the rest.
+     * Divides one size among the caches. Rows and ranges get three quarters of it, up to half of the heap, and blocks get the rest.
      *
      * @param bytes 0 leaves the caches as they are
      */
     public StoreBudget withCaches(long bytes) {
-        long onHeap = Math.min(bytes / 4 * 3, Runtime.getRuntime().maxMemory() / 4);
+        long onHeap = Math.min(bytes / 4 * 3, Runtime.getRuntime().maxMemory() / 2);
         return bytes == 0
                 ? this
                 : new StoreBudget(bytes - onHeap, writeBufferBytes, onHeap / 4, onHeap / 5 * 3, sharedIn);

@@ -76,7 +76,7 @@ abstract class EngineCommand extends ServingCommand {
             paramLabel = "SIZE",
             converter = BytesOption.class,
             description =
-                    "The memory for cached blocks, rows and ranges, such as 4GB. Default: 96 to 416 MB, by the size of the heap.")
+                    "The memory for cached blocks, rows and ranges, such as 4GB. Default: at least 96 MB, by the size of the heap.")
     private @Nullable Long storageCache;
 
     @Mixin

@@ -54,7 +54,12 @@ public final class ServerCommand extends EngineCommand {
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
                         : new StoreLocation.Directory(place.data, null, false, cacheBytes()),
-                EmbeddedOptions.DEFAULT.withArchive(archive).withCapacity(capacity));
+                EmbeddedOptions.DEFAULT
+                        .withBudget(EmbeddedOptions.DEFAULT
+                                .budget()
+                                .owningHeap(Runtime.getRuntime().maxMemory()))
+                        .withArchive(archive)
+                        .withCapacity(capacity));
         isFull = store.engine().host()::isFull;
         return store;
     }
