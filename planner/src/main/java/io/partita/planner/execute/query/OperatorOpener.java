@@ -8,6 +8,7 @@ import io.partita.planner.execute.query.operator.grouping.PartialGroups;
 import io.partita.planner.execute.query.operator.grouping.RowCount;
 import io.partita.planner.execute.query.operator.joins.HashJoin;
 import io.partita.planner.execute.query.operator.joins.LookupJoin;
+import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.operator.sets.DistinctTuples;
 import io.partita.planner.execute.query.operator.sets.MergedTuples;
 import io.partita.planner.execute.query.operator.sets.SetOperations;
@@ -87,9 +88,13 @@ final class OperatorOpener {
     }
 
     Cursor<Row> open(RowNode node, Demand demand) {
+        return open(node, demand, () -> null);
+    }
+
+    private Cursor<Row> open(RowNode node, Demand demand, Supplier<@Nullable PartnerKeys> partners) {
         ReducedRead read = demand.isAll() ? ReducedRead.of(node, new PagePlan.AllRows(), context) : null;
         if (read != null && (demand.waitsForEnd() || read.isSelective())) {
-            return read.open(demand, steps);
+            return read.among(partners.get()).open(demand, steps);
         }
         return counted(node, items(node, demand));
     }
@@ -136,7 +141,10 @@ final class OperatorOpener {
                         () -> counted(
                                 node.input(),
                                 HashJoin.open(
-                                        join, () -> left.open(all, steps), () -> open(join.right(), all), context)),
+                                        join,
+                                        partners -> left.open(all, steps),
+                                        () -> open(join.right(), all),
+                                        context)),
                         context);
     }
 
@@ -202,7 +210,10 @@ final class OperatorOpener {
             }
             Demand left = ofLeft(join.kind(), demand);
             return HashJoin.open(
-                    join, () -> open(join.left(), left), () -> open(join.right(), demand.ofAllItems()), context);
+                    join,
+                    partners -> open(join.left(), left, partners),
+                    () -> open(join.right(), demand.ofAllItems()),
+                    context);
         } else if (node instanceof RowNode.LookupJoin join) {
             Demand left = ofLeft(join.kind(), join.keepsOrder() ? demand.ofAboutAsManyItems() : demand);
             return new LookupJoin(join, open(join.left(), left), batch -> found(join, batch), context, demand).opened();

@@ -114,12 +114,24 @@ public final class EncodedColumns {
         }
         at += parts[0].length;
         for (int i = 1; i < parts.length - 1 && at <= end; i++) {
-            while (at + parts[i].length <= end && !hasAt(at, parts[i])) {
-                at++;
-            }
-            at += parts[i].length;
+            at = find(parts[i], at, end - parts[i].length) + parts[i].length;
         }
         return at <= end;
+    }
+
+    /** The first position of a part from one position up to another, or a later one if there is none. */
+    private int find(byte[] part, int first, int last) {
+        if (part.length == 0) {
+            return first;
+        }
+        byte[] text = bytes;
+        byte initial = part[0];
+        for (int at = first; at <= last; at++) {
+            if (text[at] == initial && hasAt(at, part)) {
+                return at;
+            }
+        }
+        return Math.max(first, last + 1);
     }
 
     private boolean hasAt(int at, byte[] part) {

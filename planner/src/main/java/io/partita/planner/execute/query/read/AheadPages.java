@@ -30,6 +30,13 @@ final class AheadPages implements PageStream {
         }
     }
 
+    /** Lets another thread help with the first page, unless the reader gets there first. */
+    ReadAheadTask<Page> offer() {
+        hasBegun = true;
+        task = ReadAheadTask.offered(sequence::next);
+        return task;
+    }
+
     @Override
     public @Nullable Page next() {
         Page page;

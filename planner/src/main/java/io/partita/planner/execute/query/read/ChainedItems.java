@@ -1,7 +1,9 @@
 package io.partita.planner.execute.query.read;
 
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
 import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.access.Workers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The items of one branch after another, while the first pages of the next branches are being read. */
 final class ChainedItems implements Cursor<Item> {
+    /** A worker that helps with short branches stops when it holds about so many items. */
+    private static final int MOST_ITEMS_AHEAD = 2_000;
+
     private final Iterator<AheadPages> waiting;
     private final int ahead;
     private final Deque<AheadPages> started = new ArrayDeque<>();
@@ -19,6 +24,35 @@ final class ChainedItems implements Cursor<Item> {
     ChainedItems(List<AheadPages> branches, int ahead) {
         this.waiting = branches.iterator();
         this.ahead = ahead;
+    }
+
+    /**
+     * Branches of which each takes less time than a hand-over between threads. One worker reads their first pages from the last branch backward, until it
+     * meets the thread of the statement.
+     */
+    static ChainedItems fromBothEnds(List<AheadPages> branches, Workers workers) {
+        List<ReadAheadTask<Page>> firstPages =
+                branches.stream().map(AheadPages::offer).toList();
+        ChainedItems items = new ChainedItems(List.of(), 0);
+        items.started.addAll(branches);
+        ReadAheadTask<Integer> unused = ReadAheadTask.start(workers, () -> readBackward(firstPages));
+        return items;
+    }
+
+    /** A failure ends this too. The statement gets it when it reaches that branch. */
+    private static int readBackward(List<ReadAheadTask<Page>> firstPages) {
+        int items = 0;
+        for (int i = firstPages.size() - 1; i >= 0 && items < MOST_ITEMS_AHEAD; i--) {
+            ReadAheadTask<Page> first = firstPages.get(i);
+            if (first.isDone()) {
+                break;
+            }
+            first.help();
+            items += first.isDone() && first.get().lastKey() == null
+                    ? first.get().count()
+                    : MOST_ITEMS_AHEAD;
+        }
+        return items;
     }
 
     @Override

@@ -241,8 +241,12 @@ public final class MeteredStore {
 
     /** The megabytes that each of several reduced pages at a time may evaluate under the scan policy; at least 1. */
     int affordableMegabytes(int pages) {
+        return affordableMegabytes(pages, Reduction.MAX_MEGABYTES);
+    }
+
+    int affordableMegabytes(int pages, int most) {
         double left = gate == null ? Double.MAX_VALUE : gate.left();
-        return (int) Math.max(1, Math.min(Reduction.MAX_MEGABYTES, left / MOST_OF_A_PAGE / pages));
+        return (int) Math.max(1, Math.min(most, left / MOST_OF_A_PAGE / pages));
     }
 
     /** The items that its pages have evaluated. */

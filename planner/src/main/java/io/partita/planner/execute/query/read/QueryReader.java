@@ -39,6 +39,9 @@ final class QueryReader {
     /** An engine in this process reads so many branches, a batch of a join, in less time than it takes to hand them over. */
     private static final int FEW_BRANCHES = BatchGetRequest.MAX_KEYS;
 
+    /** So many of those branches together are worth one hand-over. */
+    private static final int SHARED_BRANCHES = 32;
+
     private final AccessRead read;
     private final List<Branch> branches;
     private final boolean fetches;
@@ -157,7 +160,10 @@ final class QueryReader {
             return new MergedItems(pages, sort.name(), first.ascending(), order(first.table(), sort.name()))
                     .opened(parallelism);
         }
-        return new ChainedItems(pages, parallelism);
+        // A second thread could pass a budget by a second request.
+        boolean isShared =
+                isQuick && branches.size() >= SHARED_BRANCHES && read.demand().isAll() && !read.isFrugal(table());
+        return isShared ? ChainedItems.fromBothEnds(pages, read.workers()) : new ChainedItems(pages, parallelism);
     }
 
     /** What a sort key is merged by: a date or time by what it says, whichever way it is written. */

@@ -37,6 +37,11 @@ final class ReadAheadTask<T> {
         return new ReadAheadTask<>(task);
     }
 
+    /** Work that waits for the first thread that helps with it or asks for its result. */
+    static <T> ReadAheadTask<T> offered(Callable<T> work) {
+        return new ReadAheadTask<>(new FutureTask<>(work));
+    }
+
     /** Does the work here if no worker has begun it. */
     void help() {
         task.run();

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
@@ -128,7 +129,14 @@ final class ScanReader {
                     pace.await();
                     Page page = read.page(
                             pageOptions,
-                            read.isFrugal(scan.table()) ? 1 : read.store().affordableMegabytes(segments),
+                            read.isFrugal(scan.table())
+                                    ? 1
+                                    : read.store()
+                                            .affordableMegabytes(
+                                                    segments,
+                                                    groupsInProcess()
+                                                            ? Reduction.MAX_IN_PROCESS
+                                                            : Reduction.MAX_MEGABYTES),
                             asked -> read.store().scan(request.withOptions(asked)));
                     pace.read(page);
                     if (read.work() == null
@@ -184,7 +192,15 @@ final class ScanReader {
         long segments = isReducing() && bytes >= SPLIT_BYTES && !read.isFrugal(scan.table())
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
                 : bytes / SEGMENT_BYTES;
-        return (int) Math.max(1, Math.min(read.workers().parallelism(), segments));
+        int useful = groupsInProcess() ? Math.max(2, Runtime.getRuntime().availableProcessors()) : Integer.MAX_VALUE;
+        return (int) Math.max(1, Math.min(Math.min(read.workers().parallelism(), useful), segments));
+    }
+
+    /** Each segment and page makes its groups again, which only pays while it keeps another core busy. */
+    private boolean groupsInProcess() {
+        return isReducing()
+                && read.work().makesGroups()
+                && read.context().store().capabilities().hasItemsInProcess();
     }
 
     /** Whether no row waits for a small page, and the scan policy has room for large ones. */

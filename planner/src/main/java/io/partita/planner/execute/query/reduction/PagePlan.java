@@ -1,11 +1,13 @@
 package io.partita.planner.execute.query.reduction;
 
+import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is computed of the items of a page.
@@ -30,7 +32,16 @@ public record PagePlan(List<RowStep> steps, Summary summary) {
     /** What is left of the rows of a page. The statement puts together what is left of all pages. */
     public sealed interface Summary {}
 
-    public record AllRows() implements Summary {}
+    /**
+     * Each row.
+     *
+     * @param partners allow a page to leave out some rows, or null. They do not travel to another process
+     */
+    public record AllRows(@Nullable PartnerKeys partners) implements Summary {
+        public AllRows() {
+            this(null);
+        }
+    }
 
     /** Each tuple once. */
     public record DistinctRows() implements Summary {}

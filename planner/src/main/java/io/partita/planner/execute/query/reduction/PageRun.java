@@ -12,6 +12,7 @@ import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
 import io.partita.planner.execute.query.operator.grouping.PrimitiveGroups;
+import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.operator.tuples.Columns;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
@@ -84,6 +85,9 @@ final class PageRun {
 
     private @Nullable BooleanSupplier primitives;
 
+    /** Whether the first test has passed the item that is decoded next. */
+    private boolean hasPassedFirst;
+
     /** Prepares the part of a summary that works on stored bytes. */
     private interface ColumnSummary {
         /** Returns a step that takes the item at hand or says that it has to be decoded, or null if there is no such step. */
@@ -143,6 +147,8 @@ final class PageRun {
                 }
             };
         }
+        PartnerKeys partners = ((PagePlan.AllRows) wanted).partners();
+        overColumns = partners == null ? null : partners::excluding;
         return row -> {
             bound.add(row instanceof Tuple ? HeapSize.of(row) : 0);
             emit(row);
@@ -215,6 +221,7 @@ final class PageRun {
             if (verdict == Verdict.TRUE && primitives != null && primitives.getAsBoolean()) {
                 kept++;
             } else if (verdict != Verdict.FALSE) {
+                hasPassedFirst = firstTest != null && verdict == Verdict.TRUE;
                 break;
             }
             page.skip();
@@ -232,6 +239,8 @@ final class PageRun {
         for (int i = 0; i < columns.length; i++) {
             if (columns[i] != null) {
                 row = columns[i].of(row);
+            } else if (hasPassedFirst) {
+                hasPassedFirst = false;
             } else if (!predicates[i].isTrue(row, arguments)) {
                 return;
             }

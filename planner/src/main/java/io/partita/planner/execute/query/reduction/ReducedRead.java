@@ -8,6 +8,7 @@ import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.PageWork;
 import io.partita.planner.execute.query.read.ReadContext;
@@ -108,6 +109,13 @@ public final class ReducedRead implements PageWork {
         return new Keeping(((RowNode.Qualify) node).predicate());
     }
 
+    /** This read of all rows, which may leave out those that have no partner in a join. */
+    public ReducedRead among(@Nullable PartnerKeys partners) {
+        return partners == null
+                ? this
+                : new ReducedRead(access, new PagePlan(plan.steps(), new PagePlan.AllRows(partners)), nodes, context);
+    }
+
     /** Whether it drops rows. */
     public boolean isSelective() {
         return access.filter() != null || plan.steps().stream().anyMatch(Keeping.class::isInstance);
@@ -180,6 +188,12 @@ public final class ReducedRead implements PageWork {
     @Override
     public @Nullable Reducer reducer() {
         return reducer;
+    }
+
+    @Override
+    public boolean makesGroups() {
+        return plan.summary() instanceof PagePlan.GroupStates groups
+                && !groups.keys().isEmpty();
     }
 
     @Override

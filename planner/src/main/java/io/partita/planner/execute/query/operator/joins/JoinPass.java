@@ -8,6 +8,7 @@ import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.spill.Overflow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.plan.JoinKey;
 import io.partita.planner.model.plan.JoinKind;
 import java.util.Collections;
 import java.util.Iterator;
@@ -56,6 +57,12 @@ final class JoinPass implements Cursor<Row> {
         }
         laterRight.flush();
         left = right.isEmpty() && sides.needsRight() ? Cursor.empty() : leftRows.get();
+    }
+
+    /** The keys that a left row needs to be of any use, or null if all left rows may be. The right side has been read. */
+    @Nullable
+    PartnerKeys partners(List<JoinKey> columns) {
+        return sides.needsRight() && holdsAllRightRows() ? PartnerKeys.of(columns, right.keys()) : null;
     }
 
     boolean holdsAllRightRows() {

@@ -1,0 +1,76 @@
+package io.partita.planner.execute.query.operator.joins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.encoding.EncodedColumns;
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
+import io.partita.planner.execute.query.operator.tuples.TupleKey;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.plan.JoinKey;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PartnerKeysTest {
+
+    private final EncodedColumns stored = new EncodedColumns(new ItemShape(List.of("good", "note")));
+
+    private @Nullable BooleanSupplier excluding(Stream<AttributeValue> keys) {
+        Scalar column = new Scalar.Column(0);
+        return PartnerKeys.of(
+                        List.of(new JoinKey(column, column, true)),
+                        keys.map(key -> TupleKey.of(new Tuple(key))).toList())
+                .excluding(stored, scalar -> 0);
+    }
+
+    private boolean excludes(@Nullable BooleanSupplier test, AttributeValue value) {
+        assertThat(stored.moveTo(ItemEncoding.decode(ItemEncoding.encode(
+                        new ShapedItem(stored.shape(), new AttributeValue[] {value, AttributeValue.of("a")})))))
+                .isTrue();
+        return Objects.requireNonNull(test).getAsBoolean();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "7, -3", "1000, 0.01", "4095, 1048576", "50000, 1"})
+    void everyPartnerPassesAndFewOthersDo(int count, BigDecimal step) {
+        List<AttributeValue> numbers = LongStream.range(0, count + 10_000L)
+                .<AttributeValue>mapToObj(i -> AttributeValue.of(step.multiply(BigDecimal.valueOf(i))))
+                .toList();
+        BooleanSupplier test = excluding(numbers.stream().limit(count));
+
+        assertThat(numbers.subList(0, count)).noneMatch(partner -> excludes(test, partner));
+        assertThat(numbers.stream()
+                        .skip(count)
+                        .filter(other -> !excludes(test, other))
+                        .count())
+                .isLessThan(300);
+    }
+
+    @Test
+    void onlyNumbersInFixedPointAreExcluded() {
+        BooleanSupplier test =
+                excluding(Stream.of(AttributeValue.of(1), AttributeValue.of("a"), AttributeValue.nullValue()));
+
+        assertThat(excludes(test, AttributeValue.of(2))).isTrue();
+        assertThat(List.<AttributeValue>of(
+                        AttributeValue.of("a"), AttributeValue.nullValue(), AttributeValue.of(new BigDecimal("1e30"))))
+                .noneMatch(value -> excludes(test, value));
+    }
+
+    @Test
+    void aKeyBeyondFixedPointTurnsTheFilterOff() {
+        assertThat(excluding(Stream.of(AttributeValue.of(1), AttributeValue.of(new BigDecimal("0.000001")))))
+                .isNull();
+    }
+}
