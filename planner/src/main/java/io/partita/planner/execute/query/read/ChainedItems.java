@@ -42,15 +42,16 @@ final class ChainedItems implements Cursor<Item> {
     /** A failure ends this too. The statement gets it when it reaches that branch. */
     private static int readBackward(List<ReadAheadTask<Page>> firstPages) {
         int items = 0;
-        for (int i = firstPages.size() - 1; i >= 0 && items < MOST_ITEMS_AHEAD; i--) {
+        for (int i = firstPages.size() - 1;
+                i >= 0 && items < MOST_ITEMS_AHEAD && !firstPages.get(i).isDone();
+                i--) {
             ReadAheadTask<Page> first = firstPages.get(i);
-            if (first.isDone()) {
+            first.help();
+            if (!first.isDone() || first.get().lastKey() != null) {
+                // The statement has come to this branch, or the branch is a long one.
                 break;
             }
-            first.help();
-            items += first.isDone() && first.get().lastKey() == null
-                    ? first.get().count()
-                    : MOST_ITEMS_AHEAD;
+            items += first.get().count();
         }
         return items;
     }

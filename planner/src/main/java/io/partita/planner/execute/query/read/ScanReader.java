@@ -129,14 +129,7 @@ final class ScanReader {
                     pace.await();
                     Page page = read.page(
                             pageOptions,
-                            read.isFrugal(scan.table())
-                                    ? 1
-                                    : read.store()
-                                            .affordableMegabytes(
-                                                    segments,
-                                                    groupsInProcess()
-                                                            ? Reduction.MAX_IN_PROCESS
-                                                            : Reduction.MAX_MEGABYTES),
+                            megabytes(segments),
                             asked -> read.store().scan(request.withOptions(asked)));
                     pace.read(page);
                     if (read.work() == null
@@ -149,6 +142,11 @@ final class ScanReader {
                 },
                 options,
                 size);
+    }
+
+    private int megabytes(int segments) {
+        int most = groupsInProcess() ? Reduction.MAX_IN_PROCESS : Reduction.MAX_MEGABYTES;
+        return read.isFrugal(scan.table()) ? 1 : read.store().affordableMegabytes(segments, most);
     }
 
     private PageSize pageSize() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
@@ -15,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +37,10 @@ final class PartnerKeysTest {
     }
 
     private boolean excludes(@Nullable BooleanSupplier test, AttributeValue value) {
-        assertThat(stored.moveTo(ItemEncoding.decode(ItemEncoding.encode(
-                        new ShapedItem(stored.shape(), new AttributeValue[] {value, AttributeValue.of("a")})))))
+        Item item = ItemEncoding.decode(ItemEncoding.encode(
+                new ShapedItem(stored.shape(), new AttributeValue[] {value, AttributeValue.of("a long note")})));
+        // The columns learn the layout of an item only after they have met it often.
+        assertThat(IntStream.range(0, 200).anyMatch(attempt -> stored.moveTo(item)))
                 .isTrue();
         return Objects.requireNonNull(test).getAsBoolean();
     }
