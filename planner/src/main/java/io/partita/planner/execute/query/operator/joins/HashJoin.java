@@ -23,7 +23,11 @@ public final class HashJoin implements Cursor<Row> {
     /** Opens the left side of a join. */
     public interface LeftSide {
 
-        /** @param partners makes the keys without which a row may be left out, or gives null if none may */
+        /**
+         * Opens its rows.
+         *
+         * @param partners makes the keys without which a row may be left out, or gives null if none may
+         */
         Cursor<Row> open(Supplier<@Nullable PartnerKeys> partners);
     }
 
