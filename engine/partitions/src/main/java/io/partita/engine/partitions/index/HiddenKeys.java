@@ -88,13 +88,4 @@ public final class HiddenKeys {
         rest.keySet().removeIf(name -> isName(name) && before.get(name) == null);
         return rest.equals(before.attributes());
     }
-
-    public static boolean areIn(Item item) {
-        for (String name : item.attributes().keySet()) {
-            if (isName(name)) {
-                return true;
-            }
-        }
-        return false;
-    }
 }

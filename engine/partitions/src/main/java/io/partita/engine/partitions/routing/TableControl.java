@@ -496,7 +496,11 @@ public final class TableControl {
         Map<Integer, Size> sizes = sizes(table);
         Map<String, IndexDescription> indexes = vectors.describe(table);
         for (Index index : table.indexes()) {
-            indexes.put(index.name(), new IndexDescription(index.status(), sizes.getOrDefault(index.id(), Size.ZERO)));
+            // After a split or a move, the bytes may be off by hidden keys that the rows have got and their entries
+            // have not.
+            Size counted = sizes.getOrDefault(index.id(), Size.ZERO);
+            Size size = counted.items() == 0 ? Size.ZERO : new Size(counted.items(), Math.max(0, counted.bytes()));
+            indexes.put(index.name(), new IndexDescription(index.status(), size));
         }
         boolean updating = indexes.values().stream().anyMatch(index -> index.status() == Status.CREATING);
         return new TableDescription(

@@ -142,6 +142,27 @@ class ColocationTest {
         }
     }
 
+    @Test
+    void anIndexCountsTheHiddenKeyOfALaterOneOnce() throws SQLException {
+        try (Connection connection = connect(0, "")) {
+            for (String table : List.of("early", "later")) {
+                run(connection, "CREATE TABLE " + table + " (id INT PRIMARY KEY, n INT, town TEXT)");
+                run(connection, "CREATE INDEX " + table + "_n ON " + table + " (n)");
+            }
+            run(connection, "CREATE INDEX ON early (lower(town))");
+            run(connection, "INSERT INTO early SELECT n, n, 'Town' FROM generate_series(1, 50) g (n)");
+            run(connection, "INSERT INTO later SELECT * FROM early");
+            run(connection, "CREATE INDEX ON later (lower(town))");
+            for (String table : List.of("early", "later")) {
+                run(connection, "UPDATE " + table + " SET n = n + 1 WHERE id <= 30");
+                run(connection, "DELETE FROM " + table + " WHERE id > 20");
+            }
+            assertThat(values(connection, "SHOW INDEXES FROM later", "bytes"))
+                    .doesNotContain("0")
+                    .isEqualTo(values(connection, "SHOW INDEXES FROM early", "bytes"));
+        }
+    }
+
     private static void checkRules(Connection connection) throws SQLException {
         assertThatThrownBy(() -> run(connection, "INSERT INTO notes VALUES (0, 7, 1)"))
                 .hasFieldOrPropertyWithValue("SQLState", "23505");
@@ -201,9 +222,13 @@ class ColocationTest {
     }
 
     private static Set<String> partitions(Connection connection, String table, String column) throws SQLException {
+        return values(connection, "SHOW PARTITIONS " + table, column);
+    }
+
+    private static Set<String> values(Connection connection, String sql, String column) throws SQLException {
         Set<String> values = new TreeSet<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SHOW PARTITIONS " + table)) {
+                ResultSet rows = statement.executeQuery(sql)) {
             while (rows.next()) {
                 values.add(rows.getString(column));
             }

@@ -7,7 +7,6 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.index.HiddenKeys;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.index.TouchedEntries;
@@ -15,7 +14,6 @@ import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the entries of global indexes in the commit of their item, which then needs no change record. A single engine always does so, and a
@@ -64,7 +62,7 @@ public final class ImmediateEntries {
                 touched.note(index, change.before());
             }
         }
-        if (!(isAlone || table.hasEntriesWithItemsIn(replicaSetId)) || changes.hasEarlier(partition)) {
+        if (!hasEntriesHere(table) || changes.hasEarlier(partition)) {
             return false;
         }
         for (Index index : table.globalIndexes()) {
@@ -74,10 +72,17 @@ public final class ImmediateEntries {
         return true;
     }
 
+    private boolean hasEntriesHere(Table table) {
+        return isAlone || table.hasEntriesWithItemsIn(replicaSetId);
+    }
+
     /** Counts attributes that an item has got and its entries have not, because the next write subtracts them with the rest of the item. */
     void countGrowth(Table table, Item item, long bytes) {
+        if (!hasEntriesHere(table)) {
+            return;
+        }
         for (Index index : table.globalIndexes()) {
-            byte[] key = isAlone && index.definition().projection().kind() == IndexProjection.Kind.ALL
+            byte[] key = index.definition().projection().kind() == IndexProjection.Kind.ALL
                     ? index.keyspace().keyOf(item)
                     : null;
             if (key != null) {
@@ -91,9 +96,8 @@ public final class ImmediateEntries {
         IndexEntry removed = difference.removed();
         IndexEntry put = difference.put();
         boolean puts = put != null && put.isAllowedIn(table, index);
-        IndexEntry replaced = before != null && (removed != null || puts) ? stored(table, index, before) : null;
-        if (replaced != null) {
-            count(index, replaced, -1);
+        if (before != null && (removed != null || puts) && isStored(table, index, before)) {
+            count(index, before, -1);
         }
         if (removed != null) {
             writes.batch().delete(removed.storageKey());
@@ -104,18 +108,9 @@ public final class ImmediateEntries {
         }
     }
 
-    /**
-     * Returns an entry as the sizes have counted it, or null if the index lacks it. A filled index has every earlier change, so most entries need no lookup.
-     * A cluster counts what is stored, which may lack the hidden keys of later indexes.
-     */
-    private @Nullable IndexEntry stored(Table table, Index index, IndexEntry entry) {
-        if (isFilled(table, index) && entry.hasUsualKey(table, index) && (isAlone || !HiddenKeys.areIn(entry.item()))) {
-            return entry;
-        }
-        byte[] stored = writes.get(entry.storageKey());
-        return stored == null
-                ? null
-                : isAlone ? entry : new IndexEntry(entry.storageKey(), ItemEncoding.decode(stored));
+    /** A filled index has every earlier change, so most entries need no lookup. */
+    private boolean isStored(Table table, Index index, IndexEntry entry) {
+        return (isFilled(table, index) && entry.hasUsualKey(table, index)) || writes.get(entry.storageKey()) != null;
     }
 
     private void count(Index index, IndexEntry entry, long sign) {
