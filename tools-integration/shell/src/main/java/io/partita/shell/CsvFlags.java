@@ -49,8 +49,9 @@ final class CsvFlags {
             names = "--columns",
             split = ",",
             paramLabel = "NAME[:TYPE]",
-            description = "The columns to read; others are left out. TYPE is auto, text, number, boolean, json, binary"
-                    + " (Base64), string-set, number-set or binary-set. Without a header, name all columns in order.")
+            description =
+                    "The columns to read; others are left out. TYPE is auto, text, number, boolean, json, binary"
+                            + " (Base64), date, string-set, number-set or binary-set. Without a header, name all columns in order.")
     private List<String> columns = new ArrayList<>();
 
     @Option(

@@ -90,6 +90,35 @@ class EverydayFilesTest {
         assertThat(select("id, TYPEOF(id)")).isEqualTo(keys);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DATE      | 31.03.2026      | 2026-03-31
+            DATE      | 1.2.2026        | 2026-02-01
+            DATE      | 2026/03/31      | 2026-03-31
+            TIMESTAMP | 31.03.2026 9:05 | 2026-03-31T09:05
+            TEXT      | 31.03.2026      | 31.03.2026
+            """)
+    void aDayWithDotsFitsAColumnOfDates(String type, String field, String stored) throws IOException {
+        sql("CREATE TABLE orders (id " + type + " PRIMARY KEY, n INT)");
+        assertThat(load("id;n~" + field + ";1", 0)).doesNotContain("converted");
+        assertThat(select("id")).contains(stored);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"03/04/2026", "03-04-2026", "3.4.26"})
+    void anOpenDateIsRefusedWithItsCure(String field) throws IOException {
+        sql("CREATE TABLE orders (id TEXT PRIMARY KEY, day DATE)");
+        assertThat(load("id;day~a;" + field, 1)).contains(field, "TO_DATE");
+    }
+
+    @Test
+    void theOptionOfANoteCanBePastedIntoAShell() throws IOException {
+        String file = "id;due (day)~a;31.03.2026";
+        assertThat(load(file, 0)).contains("--types 'due (day):date'");
+        load(file, 0, "--on-conflict", "replace", "--types", "due (day):date");
+        assertThat(select("\"due (day)\"")).isEqualTo("\"2026-03-31\"");
+    }
+
     @Test
     void aGivenTypeWinsOverTheFile() throws IOException {
         load("{'id':1}", 0, "--types", "id:text");

@@ -30,7 +30,7 @@ final class ColumnChanges {
     void guessedType(String text, @Nullable BigDecimal number, DecimalStyle style, long line) {
         ChangeKind kind = number == null ? ChangeKind.NULL_WORD : ChangeKind.SPELLING;
         if (!notes.containsKey(kind) && (number == null || losesSpelling(text, style))) {
-            add(kind, text, line, words(number) + "; --types " + column + ":text keeps the text");
+            add(kind, text, line, words(number) + "; " + ColumnType.TEXT.optionFor(column) + " keeps the text");
         }
     }
 
@@ -56,7 +56,7 @@ final class ColumnChanges {
                     line,
                     words(number)
                             + (other == null
-                                    ? "; --types " + column + ":text keeps the text"
+                                    ? "; " + ColumnType.TEXT.optionFor(column) + " keeps the text"
                                     : "; --decimal " + style.other().sign() + " reads " + words(other)));
         }
     }

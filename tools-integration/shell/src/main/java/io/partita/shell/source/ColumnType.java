@@ -22,7 +22,9 @@ public enum ColumnType {
     /** A JSON list of numbers. */
     NUMBER_SET,
     /** A JSON list of Base64 texts. */
-    BINARY_SET;
+    BINARY_SET,
+    /** A text that begins with a day. A day such as 31.03.2026 is respelt as 2026-03-31. */
+    DATE;
 
     /**
      * The type of a name as it is given on the command line.
@@ -40,10 +42,26 @@ public enum ColumnType {
             case "STRING_SET", "SS" -> STRING_SET;
             case "NUMBER_SET", "NS" -> NUMBER_SET;
             case "BINARY_SET", "BS" -> BINARY_SET;
+            case "DATE" -> DATE;
             default ->
                 throw new IllegalArgumentException("there is no column type \"" + name + "\"; there are "
                         + Arrays.stream(values()).map(ColumnType::word).collect(Collectors.joining(", ")));
         };
+    }
+
+    /** The type of its values in an item. */
+    public ColumnType stored() {
+        return this == DATE ? TEXT : this;
+    }
+
+    /** The option that gives a column this type, ready to be pasted into a shell. */
+    public String optionFor(String column) {
+        return option(column + ":" + word());
+    }
+
+    /** The option with a list of columns and their types, ready to be pasted into a shell. */
+    public static String option(String types) {
+        return "--types " + (types.matches("[\\p{L}\\p{N}_.,:-]+") ? types : "'" + types.replace("'", "'\\''") + "'");
     }
 
     /** As it is written on the command line. */

@@ -7,6 +7,8 @@ import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * value, the first one that comes decides.
  */
 final class CsvColumn {
+    private static final Pattern YEAR_LAST = Pattern.compile("(\\d{1,2})([./-])(\\d{1,2})\\2(\\d{4}|\\d{2})( .*|)");
+    private static final int YEAR_DIGITS = 4;
+
     private final String name;
     private final ColumnType type;
     private final CsvDialect dialect;
@@ -131,6 +136,7 @@ final class CsvColumn {
         return switch (type) {
             case AUTO, TEXT -> text;
             case NUMBER -> number(text, line, "");
+            case DATE -> date(text);
             case BOOLEAN -> truth(text);
             case JSON -> json(text);
             case BINARY -> binary(text);
@@ -154,7 +160,10 @@ final class CsvColumn {
         } else if (ColumnEvidence.isBoolean(text)) {
             return text.equalsIgnoreCase("true");
         }
-        return number(text, line, ", as all values before it are; --types " + name + ":text reads the column as text");
+        return number(
+                text,
+                line,
+                ", as all values before it are; " + ColumnType.TEXT.optionFor(name) + " reads the column as text");
     }
 
     private @Nullable BigDecimal number(String text, long line, String advice) {
@@ -190,6 +199,23 @@ final class CsvColumn {
         return other == DecimalStyle.COMMA
                 ? "; --decimal , reads a decimal comma"
                 : "; --decimal . reads a decimal point";
+    }
+
+    /** Only dots settle the order of day and month. The table checks the result. */
+    private String date(String text) {
+        Matcher parts = YEAR_LAST.matcher(text);
+        if (!parts.matches()) {
+            return text;
+        } else if (!parts.group(2).equals(".") || parts.group(4).length() < YEAR_DIGITS) {
+            throw new IllegalArgumentException(column() + ColumnEvidence.excerpt(text)
+                    + " leaves the order of day and month, or the century, open; save dates as 2026-03-31 or 31.03.2026,"
+                    + " or import them into a column of text and convert it with TO_DATE");
+        }
+        return parts.group(4) + "-" + twoDigits(parts.group(3)) + "-" + twoDigits(parts.group(1)) + parts.group(5);
+    }
+
+    private static String twoDigits(String digits) {
+        return digits.length() == 1 ? "0" + digits : digits;
     }
 
     private Boolean truth(String text) {

@@ -192,8 +192,8 @@ final class CsvColumns {
         List<CsvColumn> commas = proving(DecimalStyle.COMMA);
         for (CsvColumn column : commas) {
             notes.add("column " + column.name() + " was read with a decimal comma: "
-                    + column.proof(DecimalStyle.COMMA).words() + "; --decimal . reads a decimal point, and --types "
-                    + column.name() + ":text keeps the text");
+                    + column.proof(DecimalStyle.COMMA).words() + "; --decimal . reads a decimal point, and "
+                    + ColumnType.TEXT.optionFor(column.name()) + " keeps the text");
         }
         if (commas.isEmpty() == proving(DecimalStyle.POINT).isEmpty()) {
             return null;
@@ -225,14 +225,17 @@ final class CsvColumns {
         if (unsure != null) {
             notes.add("column " + name + " was read as text: " + question(unsure));
         } else if (column.evidence().isQuotedNumbers() && options.type(name) == ColumnType.AUTO) {
-            notes.add("column " + name + " was read as text, because all its numbers are in quotes; --types " + name
-                    + ":number reads numbers");
+            notes.add("column " + name + " was read as text, because all its numbers are in quotes; "
+                    + ColumnType.NUMBER.optionFor(name) + " reads numbers");
         } else if (date != null) {
             notes.add("column " + name + " has dates such as " + ColumnEvidence.excerpt(date.text())
-                    + ". They were read as text and do not sort by time; dates such as 2024-01-31 do");
+                    + ". They were read as text and do not sort by time; dates such as 2024-01-31 do"
+                    + (date.text().matches("\\d\\d?\\.\\d\\d?\\.\\d{4}.*")
+                            ? ", and " + ColumnType.DATE.optionFor(name) + " stores them so"
+                            : ""));
         } else if (spoiler != null) {
-            notes.add("column " + name + " was read as text, because " + spoiler.words() + "; --types " + name
-                    + ":number reads numbers, and reports such lines");
+            notes.add("column " + name + " was read as text, because " + spoiler.words() + "; "
+                    + ColumnType.NUMBER.optionFor(name) + " reads numbers, and reports such lines");
         } else if (nullWord != null && column.isFoundText()) {
             notes.add("column " + name + ": " + nullWord.words() + ", which was read as text; --null " + nullWord.text()
                     + " reads it as NULL");

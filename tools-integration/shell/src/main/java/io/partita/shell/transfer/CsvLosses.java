@@ -86,9 +86,8 @@ final class CsvLosses {
             }
         });
         if (!needed.isEmpty()) {
-            notes.add(
-                    "CSV does not mark binaries, sets and text that looks like JSON; to read them back, import with --types "
-                            + String.join(",", needed) + ", or export as .jsonl");
+            notes.add("CSV does not mark binaries, sets and text that looks like JSON; to read them back, import with "
+                    + ColumnType.option(String.join(",", needed)) + ", or export as .jsonl");
         }
         return notes;
     }

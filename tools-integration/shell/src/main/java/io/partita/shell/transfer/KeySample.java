@@ -87,7 +87,7 @@ public final class KeySample implements RecordSource {
     /** Adds a note for each key attribute of an existing table that has another type in the file. */
     public void compare(TableKey table) {
         for (String key : table.attributes()) {
-            ColumnType declared = table.types().getOrDefault(key, ColumnType.TEXT);
+            ColumnType declared = table.keyType(key);
             values(key).stream()
                     .map(KeySample::type)
                     .filter(type -> type != declared)

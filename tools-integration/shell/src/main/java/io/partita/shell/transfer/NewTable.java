@@ -132,10 +132,9 @@ public record NewTable(String table, List<KeyColumn> keys) {
      */
     public void requireSameKey(TableKey found) throws SQLException {
         List<KeyColumn> there = found.attributes().stream()
-                .map(name -> new KeyColumn(name, found.types().getOrDefault(name, ColumnType.TEXT)))
+                .map(name -> new KeyColumn(name, found.keyType(name)))
                 .toList();
-        if (!there.equals(withTypes(name -> found.types().getOrDefault(name, ColumnType.TEXT))
-                .keys())) {
+        if (!there.equals(withTypes(found::keyType).keys())) {
             throw new SQLException("the table " + table + " exists already, with the key " + words(there) + " and not "
                     + words(keys) + "; to import into it, leave out --create and --key, or name another table");
         }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,11 +30,10 @@ public final class OtherTypes implements RecordSource {
             sampled.forEach((name, type) -> {
                 Object value = item.attributes().get(name);
                 if (value != null && !fits(value, type)) {
-                    String word = type.name().toLowerCase(Locale.ROOT).replace('_', '-');
                     notes.putIfAbsent(
                             name,
                             "column " + name + " has another type than in the table's items, from line " + item.line()
-                                    + "; --types " + name + ":" + word + " or -P edition=3 gives it theirs");
+                                    + "; " + type.optionFor(name) + " or -P edition=3 gives it theirs");
                 }
             });
         }
@@ -45,7 +43,7 @@ public final class OtherTypes implements RecordSource {
     private static boolean fits(Object value, ColumnType type) {
         return switch (type) {
             case AUTO -> true;
-            case TEXT -> value instanceof String;
+            case TEXT, DATE -> value instanceof String;
             case NUMBER -> value instanceof BigDecimal;
             case BOOLEAN -> value instanceof Boolean;
             case BINARY -> value instanceof byte[];

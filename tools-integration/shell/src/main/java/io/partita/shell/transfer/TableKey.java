@@ -88,11 +88,18 @@ public record TableKey(
                 if (isDeclared(rows) && !(isView && isOfAnyType)) {
                     types.put(rows.getString("COLUMN_NAME"), type(rows.getInt("DATA_TYPE"), typeName));
                 } else if (!isOfAnyType) {
-                    sampled.put(rows.getString("COLUMN_NAME"), type(rows.getInt("DATA_TYPE"), typeName));
+                    sampled.put(
+                            rows.getString("COLUMN_NAME"),
+                            type(rows.getInt("DATA_TYPE"), typeName).stored());
                 }
             }
         }
         return new TableKey(keys, types, required, names, sampled);
+    }
+
+    /** The type of the values of a key attribute. */
+    ColumnType keyType(String name) {
+        return types.getOrDefault(name, ColumnType.TEXT).stored();
     }
 
     /** The types of the declared columns, and of the sampled attributes. */
@@ -102,11 +109,12 @@ public record TableKey(
         return all;
     }
 
-    /** Dates and times are texts, which the table itself checks. Maps, lists and sets tell themselves by name only. */
+    /** Maps, lists and sets tell themselves by name only. */
     private static ColumnType type(int jdbcType, String name) {
         return switch (jdbcType) {
             case Types.DECIMAL, Types.NUMERIC, Types.INTEGER, Types.BIGINT, Types.DOUBLE -> ColumnType.NUMBER;
             case Types.BOOLEAN -> ColumnType.BOOLEAN;
+            case Types.DATE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> ColumnType.DATE;
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY -> ColumnType.BINARY;
             default ->
                 switch (name.toUpperCase(Locale.ROOT)) {
