@@ -31,6 +31,23 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../jdbc-bundle/target/partita-jdbc-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-jdbc/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../jdbc-bundle/target/published-pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-jdbc/${project.version}</outputDirectory>
+      <destName>partita-jdbc-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../pom.xml</source>
+      <outputDirectory>maven/io/partita/partita/${project.version}</outputDirectory>
+      <destName>partita-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/partita.bash</source>
       <outputDirectory>completion</outputDirectory>
       <fileMode>0644</fileMode>

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Maven builds an application with its own versions of our libraries, and runs the tests of the manual against {@code partita-test}. */
+/** Maven builds an application with its own versions of our libraries, and runs the tests of the manual against {@code partita-test} and the archive's driver. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("ci")
 class ApplicationIT {
@@ -44,11 +44,15 @@ class ApplicationIT {
         for (String test : Checkout.blocks(PAGE, "", "java")) {
             Files.writeString(tests.resolve(Checkout.find("\nclass (\\w+)", test) + ".java"), test);
         }
-        install(project, "partita", ".pom", Checkout.ROOT.resolve("pom.xml"));
         install(project, "partita-test", ".pom", Checkout.ROOT.resolve("tools-integration/test/pom.xml"));
         install(project, "partita-test", ".jar", jar("tools-integration/test", "partita-test"));
-        install(project, "partita-jdbc", ".pom", Checkout.ROOT.resolve("jdbc-bundle/target/published-pom.xml"));
-        install(project, "partita-jdbc", ".jar", jar("jdbc-bundle", "partita-jdbc"));
+        TypedCommands.run(
+                project,
+                "tar xzf \"$1\" --strip-components=2 -C repository \"partita-$2/maven\"",
+                Path.of("target/partita-" + Checkout.VERSION + ".tar.gz")
+                        .toAbsolutePath()
+                        .toString(),
+                Checkout.VERSION);
 
         // The repository of the project links to the libraries of this build's repository, into which no Partita is
         // installed.
