@@ -11,27 +11,17 @@ enum BenchmarkSection {
     TESTING,
     YARDSTICKS,
     PLANNING,
-    TPCH,
-    JOINS,
-    RANGES,
     REPORTS,
-    SPILL,
     PROTOCOL,
     APPLICATION,
-    PGBENCH,
     SYSBENCH,
-    LOAD,
     ANALYTICS,
     BULK,
     TENFOLD,
-    IMPORTS,
     REPLICATED,
     CLUSTER,
     SPLITS,
     REPLACEMENT,
-    TRANSACTIONS,
-    CONSTRAINTS,
-    LARGE,
     ONLINE,
     DEFINITIONS,
     VECTORS,
@@ -50,43 +40,24 @@ enum BenchmarkSection {
                         "there is no section " + name + "; give one of " + List.of(values())));
     }
 
-    /** The options of its JVM in a run of all sections. */
-    List<String> javaOptions() {
-        return switch (this) {
-            case SPILL -> List.of("-Xmx256m");
-            case CONSTRAINTS, LARGE -> List.of("-Xmx512m");
-            default -> List.of();
-        };
-    }
-
     void run(Settings settings, Report report, Path directory) throws Exception {
         switch (this) {
             case START -> new ColdStart(settings, report).run();
             case TESTING -> TestServerStart.run(settings, report);
             case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();
-            case TPCH -> new TpchQueries(settings, report).run();
-            case JOINS -> new JoinQueries(settings, report).run();
-            case RANGES -> new OrderedReads(settings, report, Contender.all(directory)).run();
             case REPORTS -> new ReportQueries(report, directory).run();
-            case SPILL -> new SpilledQueries(report).run();
             case PROTOCOL -> new Protocol(settings, report, directory).run();
             case APPLICATION ->
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
-            case PGBENCH -> new PgbenchRates(settings, report, directory).run();
             case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
-            case LOAD -> new LoadAndReports(report, directory).run();
             case ANALYTICS -> new FirstReports(report, directory).run();
             case BULK -> new BulkStatements(settings, report, directory).run();
             case TENFOLD -> new BulkGrowth(settings, report, directory).run();
-            case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();
             case REPLICATED -> new ReplicatedSql(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case SPLITS -> new Splits(report, directory.resolve("splits")).run();
             case REPLACEMENT -> new Replacement(report, directory.resolve("replacement")).run();
-            case TRANSACTIONS -> new Transactions(settings, report, directory.resolve("transactions")).run();
-            case CONSTRAINTS -> new Constraints(settings, report, directory).run();
-            case LARGE -> new LargeTransactions(settings, report, directory).run();
             case VECTORS -> new NearestImages(report, directory).run();
             case DEFINITIONS -> new DefinitionSteps(report, directory).run();
             case ONLINE -> new OnlineChanges(settings, report, directory).run();

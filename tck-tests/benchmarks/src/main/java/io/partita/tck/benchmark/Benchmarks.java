@@ -35,11 +35,8 @@ public final class Benchmarks {
         List<BenchmarkSection> all = List.of(BenchmarkSection.values());
         for (BenchmarkSection section : all) {
             report.line("%n== %s (%d of %d)", section, all.indexOf(section) + 1, all.size());
-            List<String> options =
-                    new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
-            options.addAll(section.javaOptions());
             List<String> command = RunningPeer.java(
-                    options,
+                    ManagementFactory.getRuntimeMXBean().getInputArguments(),
                     Benchmarks.class,
                     Stream.concat(Stream.of("--only", section.toString()), arguments.stream())
                             .toList());

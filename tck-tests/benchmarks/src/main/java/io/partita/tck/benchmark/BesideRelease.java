@@ -84,7 +84,7 @@ final class BesideRelease {
     }
 
     /** The driver of a build, in a class loader of its own. */
-    static Driver driver(String classPath) throws ReflectiveOperationException, IOException {
+    private static Driver driver(String classPath) throws ReflectiveOperationException, IOException {
         List<URL> entries = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             entries.add(Path.of(entry).toUri().toURL());

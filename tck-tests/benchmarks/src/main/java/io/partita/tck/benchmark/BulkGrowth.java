@@ -16,7 +16,7 @@ record BulkGrowth(Settings settings, Report report, Path directory) {
     private static final int FACTOR = 10;
 
     void run() throws Exception {
-        try (BulkServer server = BulkServer.start(directory, System.getProperty("java.class.path"));
+        try (BulkServer server = BulkServer.start(directory);
                 Connection connection =
                         DriverManager.getConnection(server.url() + "&dialect=postgresql&scanPolicy=allow")) {
             List<Double> unused =

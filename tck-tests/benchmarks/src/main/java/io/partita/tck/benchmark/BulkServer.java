@@ -19,16 +19,15 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
     /** A server is idle if it takes less than this part of one core. */
     private static final double IDLE = 0.06;
 
-    /** Starts a server of this build or of a release, with a heap of 512 MB. */
-    static BulkServer start(Path directory, String classPath) throws Exception {
+    /** Starts a server with a heap of 512 MB. */
+    static BulkServer start(Path directory) throws Exception {
         int port = FreePorts.one();
         return new BulkServer(
-                List.of(PgbenchRates.server(
+                List.of(SingleServer.in(
                                 Files.createDirectories(directory),
                                 port,
                                 "--pg-property=scanPolicy=allow",
                                 "--pg-property=edition=2")
-                        .of(classPath)
                         .start(tuning())
                         .awaitReady()),
                 port);

@@ -26,7 +26,7 @@ record BulkStatements(Settings settings, Report report, Path directory) {
             "DELETE FROM orders WHERE id % 2 = 0");
 
     void run() throws Exception {
-        try (BulkServer server = BulkServer.start(directory, System.getProperty("java.class.path"));
+        try (BulkServer server = BulkServer.start(directory);
                 PostgreSqlServer peer = PostgreSqlServer.startDurable();
                 Connection theirs = peer.connect("")) {
             compare("in a new process", Math.min(settings.rows(), WARM_UP_ROWS), false, server, theirs);

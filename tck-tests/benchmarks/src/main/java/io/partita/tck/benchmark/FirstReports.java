@@ -40,7 +40,7 @@ record FirstReports(Report report, Path directory) {
         int port = FreePorts.one();
         Map<String, Path> files = TpchTables.write(directory, SCALE);
         try (ServingProcess server =
-                        PgbenchRates.server(directory, port, "--edition=3").launch();
+                        SingleServer.in(directory, port, "--edition=3").launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             try (Connection ours = DriverManager.getConnection(

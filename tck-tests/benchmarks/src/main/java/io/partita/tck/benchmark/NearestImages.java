@@ -82,7 +82,7 @@ record NearestImages(Report report, Path directory) {
             int port = FreePorts.one();
             String[] options = Stream.concat(Stream.of(BulkServer.tuning()), Stream.of("-Xmx1g"))
                     .toArray(String[]::new);
-            try (ServingProcess server = PgbenchRates.server(
+            try (ServingProcess server = SingleServer.in(
                                     Files.createDirectories(directory.resolve("images-" + size)), port, "--edition=3")
                             .start(options)
                             .awaitReady();

@@ -17,7 +17,7 @@ record OnlineChanges(Settings settings, Report report, Path directory) {
 
     void run() throws Exception {
         int port = FreePorts.one();
-        try (ServingProcess server = PgbenchRates.server(directory, port, "--pg-property=scanPolicy=allow")
+        try (ServingProcess server = SingleServer.in(directory, port, "--pg-property=scanPolicy=allow")
                 .start()) {
             server.awaitReady();
             measure(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 
-/** The rows of {@link BulkStatements} and {@link LoadsBesideRelease}. Their codes are distinct, and in no order. */
+/** The rows of {@link BulkStatements}. Their codes are distinct, and in no order. */
 final class Orders {
     static final String COPY = "COPY orders FROM STDIN (FORMAT csv, HEADER)";
 

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** Queries that take milliseconds, executed in turns by two databases that have the same rows. */
 final class QueryComparison {
-    /** With so many runs, the 99th percentile is reported too. */
-    static final int RUNS_FOR_PERCENTILE = 100;
-
     private static final double MILLISECOND = 1e6;
 
     /** A database is warm when a round is no faster than this share of the best before it. */
@@ -44,22 +41,18 @@ final class QueryComparison {
         report.line("  %-34s %12s %12s %12s %8s", "", "rows", "Partita ms", peer + " ms", "ratio");
     }
 
-    void compare(String name, String text) throws SQLException {
-        compare(name, text, text);
-    }
-
     /** One line: how long either takes, and how many times as fast Partita is. */
-    void compare(String name, String ourText, String theirText) throws SQLException {
+    void compare(String name, String text) throws SQLException {
         List<Double> our = new ArrayList<>();
         List<Double> their = new ArrayList<>();
         long rows = 0;
-        warmUp(ours, ourText);
-        warmUp(theirs, theirText);
+        warmUp(ours, text);
+        warmUp(theirs, text);
         for (int run = 0; run < runs; run++) {
             long start = System.nanoTime();
-            rows = read(ours, ourText);
+            rows = read(ours, text);
             long between = System.nanoTime();
-            long expected = read(theirs, theirText);
+            long expected = read(theirs, text);
             long end = System.nanoTime();
             if (rows != expected) {
                 throw new IllegalStateException(name + ": " + rows + " rows, and " + peer + " has " + expected);
@@ -70,13 +63,6 @@ final class QueryComparison {
         double median = Series.median(our);
         double other = Series.median(their);
         report.line("  %-34s %,12d %12.2f %12.2f %8.2f", name, rows, median, other, other / median);
-        if (runs >= RUNS_FOR_PERCENTILE) {
-            report.line("    %-45s %12.2f %12.2f", "99th percentile", percentile99(our), percentile99(their));
-        }
-    }
-
-    private static double percentile99(List<Double> times) {
-        return times.stream().sorted().toList().get((times.size() * 99 - 1) / 100);
     }
 
     /** Repeats a query until two rounds in a row have not become faster. */

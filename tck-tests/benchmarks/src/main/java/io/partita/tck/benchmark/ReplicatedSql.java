@@ -18,7 +18,6 @@ final class ReplicatedSql {
     private static final int WARM_UP_SECONDS = 10;
     private static final String READ_WRITE = "oltp_read_write";
     private static final String WRITE_ONLY = "oltp_write_only";
-    private static final String TPCC = "tpcc.lua";
 
     private final Settings settings;
     private final Report report;
@@ -46,7 +45,7 @@ final class ReplicatedSql {
             new Shop(report)
                     .run(ServerComparison.of(
                             settings, report, peer, cluster.nodes().get(0).url()));
-            tpcc(peer);
+            rates.compareTpcc(ports.get(0), peer);
             try (Connection ours = first.connect();
                     Connection theirs = peer.connect("")) {
                 for (Connection each : List.of(ours, theirs)) {
@@ -114,20 +113,5 @@ final class ReplicatedSql {
             Sysbench.together(ours, script, WARM_UP_SECONDS);
             rates.compare(script, ours, theirs);
         }
-    }
-
-    private void tpcc(PostgreSqlServer peer) throws Exception {
-        String scripts = System.getProperty("tpcc");
-        if (scripts == null) {
-            report.line("%nsysbench-tpcc is left out; name its directory with -Dtpcc=PATH");
-            return;
-        }
-        List<String> options = List.of("--threads=" + THREADS, "--tables=1", "--scale=1", "--trx_level=RC");
-        Sysbench ours = new Sysbench(Pgbench.at(ports.get(0)).environment(), Path.of(scripts), options);
-        Sysbench theirs = new Sysbench(peer.environment(), Path.of(scripts), options);
-        ours.run(TPCC, "prepare");
-        theirs.run(TPCC, "prepare");
-        ours.measure(TPCC, FIRST_WARM_UP_SECONDS);
-        compare("TPC-C", List.of(ours), theirs, TPCC);
     }
 }

@@ -14,13 +14,15 @@ record SysbenchRates(Settings settings, Report report, Path directory) {
     private static final List<String> SCRIPTS =
             List.of("oltp_point_select", "oltp_read_only", "oltp_write_only", "oltp_read_write");
     private static final int WARM_UP_SECONDS = 45;
+    private static final int TPCC_WARM_UP_SECONDS = 100;
     private static final int ROUND_SECONDS = 4;
+    private static final String TPCC = "tpcc.lua";
 
     void run() throws Exception {
         int port = FreePorts.one();
         int rows = 2 * settings.rows();
         List<String> options = List.of("--threads=8", "--table-size=" + rows);
-        try (ServingProcess server = PgbenchRates.server(directory, port).launch();
+        try (ServingProcess server = SingleServer.in(directory, port).launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             Sysbench ours = new Sysbench(Pgbench.at(port).environment(), directory, options);
@@ -33,7 +35,25 @@ record SysbenchRates(Settings settings, Report report, Path directory) {
                 ours.measure(script, WARM_UP_SECONDS);
                 compare(script, List.of(ours), theirs);
             }
+            compareTpcc(port, peer);
         }
+    }
+
+    void compareTpcc(int port, PostgreSqlServer peer) throws Exception {
+        String scripts = System.getProperty("tpcc");
+        if (scripts == null) {
+            report.line("%nsysbench-tpcc is left out; name its directory with -Dtpcc=PATH");
+            return;
+        }
+        List<String> options = List.of("--threads=8", "--tables=1", "--scale=1", "--trx_level=RC");
+        Sysbench ours = new Sysbench(Pgbench.at(port).environment(), Path.of(scripts), options);
+        Sysbench theirs = new Sysbench(peer.environment(), Path.of(scripts), options);
+        ours.run(TPCC, "prepare");
+        theirs.run(TPCC, "prepare");
+        ours.measure(TPCC, TPCC_WARM_UP_SECONDS);
+        report.heading("sysbench-tpcc, 8 threads");
+        columns();
+        compare(TPCC, List.of(ours), theirs);
     }
 
     void columns() {
