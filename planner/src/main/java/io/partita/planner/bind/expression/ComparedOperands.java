@@ -76,10 +76,15 @@ public final class ComparedOperands {
         List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
         for (Scalar operand : operands) {
             ColumnDescription column = query.columns().get(values.size());
+            if (expressions.ignoresCase(operand) || expressions.ignoresCase(column)) {
+                values.add(FoldedCase.of(operand));
+                columns.add(FoldedCase::of);
+                continue;
+            }
             TypedText own = expressions.typedText(operand);
             TypedText other = operand.isConstant() && column.form().equals(ValueForm.UUID)
                     ? TypedText.UUID
-                    : expressions.typedText(column.table(), column.attribute());
+                    : expressions.typedText(column);
             values.add(own == null && other != null ? expressions.dialect().spelt(other, operand) : operand);
             columns.add(
                     own == null || own == other

@@ -42,6 +42,7 @@ import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.ValueOrigin;
 import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -664,12 +665,27 @@ public final class ExpressionBinder {
     /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
     @Nullable
     TypedText typedText(Scalar scalar) {
-        return typedText(declaredType(scalar));
+        TypedText declared = typedText(declaredType(scalar));
+        return declared == null && passesOnChar(scalar) ? TypedText.CHAR : declared;
+    }
+
+    /** The values of a CHAR column stay such values in a subquery, a union or a choice. */
+    private boolean passesOnChar(Scalar scalar) {
+        return !scalar.isConstant()
+                && isChar(types.forms().of(scalar))
+                && types.origin(scalar) != ValueOrigin.CHAR_CAST
+                && types.areOfSqlTables(List.of(scalar));
+    }
+
+    private static boolean isChar(ValueForm form) {
+        return form.type() == SqlType.STRING && form.element() == null && form.size() > 0;
     }
 
     @Nullable
-    TypedText typedText(@Nullable String table, @Nullable String attribute) {
-        return typedText(declaredType(table, attribute));
+    TypedText typedText(ColumnDescription column) {
+        return isChar(column.form()) && column.isOfSqlTables()
+                ? TypedText.CHAR
+                : typedText(declaredType(column.table(), column.attribute()));
     }
 
     private static @Nullable TypedText typedText(@Nullable String declared) {
@@ -709,7 +725,15 @@ public final class ExpressionBinder {
 
     /** Whether a scalar is a column whose text is compared and ordered without case. */
     public boolean ignoresCase(Scalar scalar) {
-        String declared = declaredType(scalar);
+        return isCaseless(declaredType(scalar)) || (scope != null && scope.passesOnCaseless(scalar));
+    }
+
+    /** The same for the column of a subquery. */
+    public boolean ignoresCase(ColumnDescription column) {
+        return isCaseless(declaredType(column.table(), column.attribute()));
+    }
+
+    private static boolean isCaseless(@Nullable String declared) {
         return declared != null && declared.startsWith(FoldedCase.TYPE);
     }
 

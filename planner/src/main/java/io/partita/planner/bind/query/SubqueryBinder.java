@@ -47,13 +47,17 @@ final class SubqueryBinder {
             BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
             ColumnDescription column = bound.columns().get(0);
             BoundField value = new BoundField.Value(bound.relation());
-            return scope.field(
+            Scalar.Column field = scope.field(
                     value,
                     () -> value,
                     new ColumnDescription("", column.certainType(), null, null)
                             .withOrigin(column.origin())
                             .withForm(column.form()),
                     expression);
+            if (expressions.ignoresCase(column)) {
+                scope.noteCaseless(field);
+            }
+            return field;
         } else if (expression instanceof Expression.FunctionCall array) {
             return array((Expression.ScalarSubquery) array.arguments().get(0));
         } else if (expression instanceof Expression.Exists exists) {
