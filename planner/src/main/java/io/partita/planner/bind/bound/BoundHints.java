@@ -15,9 +15,18 @@ import org.jspecify.annotations.Nullable;
  * What the hints of a statement say, with the table's own policy settled into it.
  *
  * @param consistent whether reads are to be strongly consistent; null leaves it to the session
+ * @param isScanDenied whether the user may not scan the table, so that a join should look its rows up
  */
 public record BoundHints(
-        PathRules rules, AccessHints access, @Nullable Boolean consistent) {
+        PathRules rules, AccessHints access, @Nullable Boolean consistent, boolean isScanDenied) {
+    public BoundHints(PathRules rules, AccessHints access, @Nullable Boolean consistent) {
+        this(rules, access, consistent, false);
+    }
+
+    public BoundHints withoutScan() {
+        return new BoundHints(rules, access, consistent, true);
+    }
+
     /** The table access by a chosen path, under these hints. */
     public TableAccess access(AccessChoice choice) {
         return new TableAccess(
@@ -48,6 +57,6 @@ public record BoundHints(
 
     /** The same with the rules that a read may trust. */
     public BoundHints trusting(@Nullable EntityRules trusted) {
-        return new BoundHints(rules.trusting(trusted), access, consistent);
+        return new BoundHints(rules.trusting(trusted), access, consistent, isScanDenied);
     }
 }

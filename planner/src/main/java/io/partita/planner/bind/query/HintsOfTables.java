@@ -50,7 +50,8 @@ final class HintsOfTables {
         List<Hint> own = hints.stream()
                 .filter(hint -> !Binding.isOfOneTable(hint) || names(hint, source))
                 .toList();
-        return new HintBinder(binding, scope).bind(own, inner);
+        BoundHints bound = new HintBinder(binding, scope).bind(own, inner);
+        return binding.catalog().may("Scan", scope.table()) ? bound : bound.withoutScan();
     }
 
     /** Every table that a hint names must be there. */

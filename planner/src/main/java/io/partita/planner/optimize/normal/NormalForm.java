@@ -5,6 +5,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.model.predicate.PredicateSimplifier;
@@ -81,11 +82,31 @@ public record NormalForm(Estimator estimator) {
             return PredicateKinds.isPredicate(flag) || flag.equals(TRUE) || flag.equals(FALSE)
                     ? flag
                     : Coercion.FLAG.of(decided(call.operands().get(0)));
+        } else if (call.function() == ScalarFunctions.IN) {
+            return mapped(withoutNulls(call), this::decided);
         } else if (call.function().isConditional()) {
             Scalar chosen = chosen(call);
             return chosen.equals(call) ? call : condition(chosen, isBranch);
         }
         return mapped(call, this::decided);
+    }
+
+    /** A NULL among the candidates makes no row qualify, and is no key. */
+    private Scalar.Call withoutNulls(Scalar.Call in) {
+        List<Scalar> operands = new ArrayList<>(in.operands());
+        if (!operands.subList(1, operands.size()).removeIf(NormalForm::isNull) || operands.size() == 1) {
+            return in;
+        }
+        estimator.noteDeparture();
+        return new Scalar.Call(ScalarFunctions.IN, operands);
+    }
+
+    private static boolean isNull(Scalar value) {
+        return value instanceof Scalar.Call call
+                ? !call.operands().isEmpty()
+                        && call.function().isStrict(0)
+                        && isNull(call.operands().get(0))
+                : value instanceof Scalar.Constant constant && !Truth.isKnown(constant.value());
     }
 
     /** It asks nothing about the operands behind a decisive one, so that more executions share the plan. */

@@ -180,6 +180,7 @@ public final class LeafAccess {
         ScanPolicy own = source.hints().access().scanPolicy();
         ScanPolicy policy = own == null ? options.scanPolicy().on(source.table().isSqlTable()) : own;
         boolean refused = avoidsScans
+                || source.hints().isScanDenied()
                 || (policy == ScanPolicy.REJECT
                         && ScanCost.of(scan, source.table(), options.consistentReads())
                                 .exceeds(options.scanLimitUnits()));

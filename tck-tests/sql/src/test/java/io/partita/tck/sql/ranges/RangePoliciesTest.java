@@ -52,6 +52,7 @@ class RangePoliciesTest {
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/crowd/index/by_pay"},
               {"Effect": "Allow", "Action": ["dynamodb:Query", "dynamodb:Scan"], "Resource": "arn:aws:dynamodb:*:*:table/pairs*"},
               {"Effect": "Allow", "Action": "dynamodb:Query", "Resource": "arn:aws:dynamodb:*:*:table/own_*r"},
+              {"Effect": "Allow", "Action": "dynamodb:*GetItem", "Resource": "arn:aws:dynamodb:*:*:table/own_closed_*"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/pairs/index/by_both"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
                "Condition": {"StringEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
@@ -186,6 +187,22 @@ class RangePoliciesTest {
         assertThat(answer(READER, execution, "SHOW STATISTICS")).isEmpty();
         assertThat(answer(READER, execution, "ANALYZE " + table)).isEmpty();
         assertThat(answer(ADMIN, execution, "SHOW STATISTICS " + table)).startsWith(table);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"driver", "server"})
+    void aJoinLooksUpTheRowsOfATableThatMayNotBeScanned(String execution) {
+        String table = "closed_" + execution;
+        for (String sql : List.of(
+                "CREATE TABLE %s (id INT PRIMARY KEY, n INT)",
+                "INSERT INTO %s SELECT g, g FROM GENERATE_SERIES(1, 20) g")) {
+            assertThat(answer(ADMIN, execution, sql.formatted("own_" + table + "_r")))
+                    .isEmpty();
+        }
+        String join = "SELECT COUNT(*) FROM crowd c JOIN own_" + table + "_r o ON o.id = c.age";
+        assertThat(answer(READER, execution, join)).isEqualTo("18");
+        assertThat(answer(READER, execution, join.replace("COUNT(*)", "SUM(o.n)") + " AND o.id IN (4, NULL, 5)"))
+                .isEqualTo("9");
     }
 
     @Test
