@@ -27,7 +27,7 @@ final class TableObjects implements ObjectStore {
     /** The name is written last, so an object is whole or absent. */
     @Override
     public void put(String key, byte[] bytes) {
-        if (table.get(NAMES, key) != null) {
+        if (content(key) != null) {
             requireSame(key, bytes);
             return;
         }
@@ -48,12 +48,19 @@ final class TableObjects implements ObjectStore {
 
     @Override
     public @Nullable InputStream open(String key) {
-        if (table.get(NAMES, key) == null) {
+        byte[] content = content(key);
+        return content == null ? null : new ByteArrayInputStream(content);
+    }
+
+    /** An object is absent from the delete of its first chunk on. Its name goes last, so that an interrupted delete is found again. */
+    private byte @Nullable [] content(String key) {
+        Item name = table.get(NAMES, key);
+        if (name == null) {
             return null;
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         table.all(key).forEach(chunk -> bytes.writeBytes(OwnTable.data(chunk)));
-        return new ByteArrayInputStream(bytes.toByteArray());
+        return bytes.size() < OwnTable.number(name, BYTES) ? null : bytes.toByteArray();
     }
 
     @Override
