@@ -86,7 +86,7 @@ final class AppliedBatch {
             if (number <= replica.appliedIndex()) {
                 return numbers;
             }
-            if (decoded.standsAlone() || lastStandsAlone) {
+            if (decoded.standsAlone() || lastStandsAlone || replica.needsCommit()) {
                 commit();
                 entries = 1;
             }

@@ -93,7 +93,7 @@ final class MemberStore {
         if (command.numbers() > NUMBERS) {
             throw new AssertionError("A command takes the numbers of the next entry");
         }
-        if (command.standsAlone()) {
+        if (command.standsAlone() || replica.needsCommit()) {
             replica.commit(number - 1, true);
         }
         try {

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.storage.WriteBatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ public final class Forks {
     private final Map<Integer, Stack> stacks = new HashMap<>();
     private final Set<Integer> sources = new HashSet<>();
     private final Set<String> closedNames = new HashSet<>();
+    private final Set<Integer> belowForks = new HashSet<>();
 
     /**
      * How a keyspace is read.
@@ -77,6 +79,12 @@ public final class Forks {
 
     private void addWaiting(Table table) {
         sources.add(table.forkState().source());
+        if (table.isFork()) {
+            for (Keyspace keyspace : table.keyspaces()) {
+                List<Integer> layers = table.forkState().of(keyspace.id());
+                belowForks.addAll(layers.subList(layers.indexOf(keyspace.id()) + 1, layers.size()));
+            }
+        }
         if (table.forkState().isClosed()) {
             closedNames.add(table.forkState().future());
         }
@@ -118,11 +126,21 @@ public final class Forks {
 
     /** Returns null if a key is read as it is stored. */
     public @Nullable Stack stackOf(byte[] storageKey) {
-        boolean isOfKeyspace = hasStacks()
-                && storageKey.length > Integer.BYTES
+        return hasStacks() && isOfKeyspace(storageKey) ? stacks.get(Keyspace.idOf(storageKey)) : null;
+    }
+
+    private static boolean isOfKeyspace(byte[] storageKey) {
+        return storageKey.length > Integer.BYTES
                 && storageKey[0] >= Space.ITEMS.code()
                 && storageKey[0] <= Space.COLLECTIONS.code();
-        return isOfKeyspace ? stacks.get(Keyspace.idOf(storageKey)) : null;
+    }
+
+    /** Whether one of some changes shows through a fork that is not published yet. */
+    public boolean showThrough(List<WriteBatch.Change> changes) {
+        return !belowForks.isEmpty()
+                && changes.stream()
+                        .anyMatch(change ->
+                                isOfKeyspace(change.key()) && belowForks.contains(Keyspace.idOf(change.key())));
     }
 
     /** Whether a key belongs to a table that waits for a verdict. */

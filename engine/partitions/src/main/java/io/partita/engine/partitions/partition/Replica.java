@@ -64,6 +64,7 @@ import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.partition.views.ViewSource;
 import io.partita.engine.partitions.replication.StateMachine;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.WriteBatch;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +117,8 @@ public final class Replica implements StateMachine {
 
     /** Whether the batch is a step of the folding, which changes nothing that a reader sees. */
     private boolean isFolding;
+
+    private boolean needsCommit;
 
     private volatile Runnable onChanges = () -> {};
     private volatile long appliedIndex;
@@ -393,7 +396,10 @@ public final class Replica implements StateMachine {
     public Result stage(long index, Command command) {
         int position = writes.position();
         try {
-            return dispatch(index, command);
+            Result result = dispatch(index, command);
+            List<WriteBatch.Change> changes = writes.batch().changes();
+            needsCommit |= catalog.committed().forks().showThrough(changes.subList(position, changes.size()));
+            return result;
         } catch (StoreException e) {
             writes.rollBack(position);
             throw e;
@@ -404,6 +410,11 @@ public final class Replica implements StateMachine {
             writes.rollBack(position);
             throw StoreException.validation("An expression is nested too deeply to be evaluated");
         }
+    }
+
+    @Override
+    public boolean needsCommit() {
+        return needsCommit;
     }
 
     private Result dispatch(long index, Command command) {
@@ -562,6 +573,7 @@ public final class Replica implements StateMachine {
 
     private void endCommit() {
         isFolding = false;
+        needsCommit = false;
         views.ended();
         commits.addAndGet(commits.get() & 1);
     }

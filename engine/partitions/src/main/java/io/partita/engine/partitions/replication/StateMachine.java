@@ -25,6 +25,14 @@ public interface StateMachine {
     Result stage(long index, Command command);
 
     /**
+     * Whether later commands would miss something that is staged, so that it has to be committed first. A fork reads only the committed rows of its source.
+     * Its client has waited for them, but a replica that catches up gets both writes at once.
+     */
+    default boolean needsCommit() {
+        return false;
+    }
+
+    /**
      * Makes everything that was staged durable and visible, in one atomic batch with the applied index.
      *
      * @param lazily whether it may become durable later, together with what is committed next

@@ -80,6 +80,23 @@ final class LateCommandsOfForksTest {
     }
 
     @Test
+    void aWriteBelowAForkIsCommittedBeforeTheForkReadsIt() {
+        byte[] key = replica.catalog().table("table").items().keyOf(ROW);
+        TransactionId id = new TransactionId(1, 1);
+        apply(new TransactionCommand.PrepareItems(id, List.of(new ItemCommand.PutItem(key, ROW, null, false))));
+        apply(new CatalogCommand.ForkTable("table", FORK));
+        long index = replica.appliedIndex() + 1;
+
+        replica.stage(index, new TransactionCommand.FinishItems(id, List.of(key), true));
+        assertThat(replica.needsCommit()).isTrue();
+        replica.commit(index, false);
+
+        byte[] inFork = replica.catalog().table(FORK).items().keyOf(ROW);
+        replica.stage(index + 1, new ItemCommand.PutItem(inFork, ROW, null, false));
+        assertThat(replica.needsCommit()).isFalse();
+    }
+
+    @Test
     void aStepOfTheFillingAddsNothingToAPublishedIndex() {
         apply(new CatalogCommand.ForkTable("table", FORK));
         apply(new CatalogCommand.CreateIndex(
