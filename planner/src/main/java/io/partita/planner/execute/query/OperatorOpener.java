@@ -3,6 +3,7 @@ package io.partita.planner.execute.query;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.operator.grouping.DistinctKeys;
 import io.partita.planner.execute.query.operator.grouping.Grouping;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
 import io.partita.planner.execute.query.operator.grouping.RowCount;
@@ -114,6 +115,18 @@ final class OperatorOpener {
             AttributeValue[] counts = new AttributeValue[node.calls().size()];
             Arrays.fill(counts, AttributeValue.of(TableReader.count(access.access(), context, all)));
             return new ListedTuples(List.of(new Tuple(counts)));
+        }
+        Set<String> keys = DistinctKeys.of(node);
+        if (keys != null
+                && node.input() instanceof RowNode.Access access
+                && TableReader.hasOneValueInEachBranch(access.access(), keys, context)) {
+            return Grouping.open(
+                    node,
+                    () -> counted(
+                            access,
+                            TableReader.firstOfEachBranch(access.access(), context, all)
+                                    .map(ItemRow::new)),
+                    context);
         }
         Cursor<Row> merged = PartialGroups.canMerge(node.calls()) ? merged(node, all) : null;
         return merged != null ? merged : Grouping.open(node, () -> open(node.input(), all), context);

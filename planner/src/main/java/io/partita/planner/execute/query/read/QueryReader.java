@@ -79,6 +79,36 @@ final class QueryReader {
         return new QueryReader(read, branches, anyFetches(paths), merged).items(filter);
     }
 
+    /** One small page of each branch. A single item would do, but an engine caches only the collections that were read to their end. */
+    static Cursor<Item> firsts(AccessRead read, List<AccessPath> paths) {
+        List<Branch> branches = Branch.of(paths, read.arguments());
+        if (branches.isEmpty()) {
+            return Cursor.empty();
+        }
+        QueryReader reader = new QueryReader(read, branches, false, false);
+        return reader.manyBranches(
+                ReadOptions.DEFAULT.withProjection(reader.projection()),
+                new PageSize(1, false, PageSize.FIRST_ITEMS, null));
+    }
+
+    /** Whether a query reads its items by itself, and its partition key has all of some attributes. */
+    static boolean fixes(AccessPath path, Set<String> attributes) {
+        KeySchema key = path instanceof AccessPath.KeyQuery query
+                ? query.table().definition().key()
+                : path instanceof AccessPath.IndexQuery query && !query.fetchesItems()
+                        ? query.table()
+                                .definition()
+                                .index(query.index())
+                                .orElseThrow()
+                                .key()
+                        : null;
+        return key != null
+                && key.partitions().stream()
+                        .map(KeySchema.KeyAttribute::name)
+                        .toList()
+                        .containsAll(attributes);
+    }
+
     /** The pages of counts, or null if the items have to be looked at to count them. */
     static @Nullable PageStream counts(AccessRead read, List<AccessPath> paths) {
         if (read.access().remainder() != null || anyFetches(paths)) {

@@ -15,6 +15,7 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,24 @@ public final class TableReader {
         return guarded == null
                 ? new WatchedItems(read, QueryReader.open(read, List.of(path), true))
                 : Cursor.of(List.of(guarded));
+    }
+
+    /** Whether an access is a fan-out in which every item counts, and whose partition key has all of some attributes. */
+    public static boolean hasOneValueInEachBranch(TableAccess access, Set<String> attributes, ReadContext context) {
+        return access.path() instanceof FanOut fanOut
+                && !fanOut.merged()
+                && access.filter() == null
+                && access.remainder() == null
+                && !isOfOtherSegment(access)
+                && FailedBounds.applied(OptionalBounds.applied(access, context.arguments()), context.arguments())
+                        .equals(access)
+                && fanOut.branches().stream().allMatch(branch -> QueryReader.fixes(branch, attributes));
+    }
+
+    /** Reads only the first items of each branch of such an access. */
+    public static Cursor<Item> firstOfEachBranch(TableAccess access, ReadContext context, Demand demand) {
+        AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand);
+        return QueryReader.firsts(read, ((FanOut) access.path()).branches());
     }
 
     /** The items of one access after another. */

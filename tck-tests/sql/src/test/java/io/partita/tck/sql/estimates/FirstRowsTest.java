@@ -32,6 +32,26 @@ class FirstRowsTest {
                 """).describeAgain("users", "posts", "plain");
     }
 
+    @Test
+    void anExistenceCheckReadsOnlyTheBeginningOfEachCollection() throws SQLException {
+        try (Client client = new Client(URL + "&edition=3")) {
+            client.script("""
+                    CREATE TABLE views (reader INT, n INT, PRIMARY KEY (reader, n))
+                    INSERT INTO views SELECT g % 4 + 1, g FROM GENERATE_SERIES(1, 4000) g
+                    ANALYZE views
+                    BEGIN
+                    DELETE FROM views WHERE reader = 1 AND n < 3990
+                    DELETE FROM views WHERE reader = 2
+                    """);
+            String query =
+                    "SELECT id FROM users u WHERE id IN (1, 2, 3, 4, 5) AND NOT EXISTS (SELECT 1 FROM views WHERE reader = u.id) ORDER BY id";
+            assertThat(client.run(query)).containsExactly("2", "5");
+            client.script("ROLLBACK");
+            assertThat(client.run(query)).containsExactly("5");
+            assertThat(client.consumed().itemsRead()).isLessThan(200);
+        }
+    }
+
     @AfterAll
     static void drop() throws SQLException {
         owner.close();
