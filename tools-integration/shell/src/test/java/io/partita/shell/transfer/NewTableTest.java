@@ -30,6 +30,9 @@ class NewTableTest {
                 .withMessageContaining("is not a key attribute");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NewTable.of("t", "a:date"))
-                .withMessageContaining("there is no column type \"date\"");
+                .withMessageContaining("is not a key attribute");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> NewTable.of("t", "a:colour"))
+                .withMessageContaining("there is no column type \"colour\"");
     }
 }
