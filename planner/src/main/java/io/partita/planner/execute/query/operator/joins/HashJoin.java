@@ -38,7 +38,6 @@ public final class HashJoin implements Cursor<Row> {
     /**
      * Reads the right side to its end and opens the left one, unless there can be no result.
      *
-     *
      * @param right opens the right side
      */
     public static Cursor<Row> open(
