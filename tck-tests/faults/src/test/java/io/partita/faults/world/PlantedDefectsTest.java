@@ -50,19 +50,19 @@ final class PlantedDefectsTest {
     List<DynamicTest> eachDefectIsFound() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
-                planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),
-                planted(new DroppedChange(), 94, Focus.NONE, WRONG_INDEX),
-                planted(new DroppedAtSplit(), 276, Focus.PARTITIONS, WRONG_INDEX),
+                planted(new StaleStrongRead(), 100, Focus.TRANSACTIONS, WRONG_HISTORY),
+                planted(new DroppedChange(), 106, Focus.NONE, WRONG_INDEX),
+                planted(new DroppedAtSplit(), 280, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
-                planted(new EarlyEntries(), 17, Focus.COLOCATION, WRONG_INDEX),
+                planted(new EarlyEntries(), 21, Focus.COLOCATION, WRONG_INDEX),
                 planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
-                planted(new BlindRecovery(), 702, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyClosing(), 126, Focus.TIMES, NOT_SERIALIZABLE),
-                planted(new TimelessMove(), 521, Focus.TIMES, "commit time goes back"),
-                planted(new UnawaitedIndex(), 358, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new BlindRecovery(), 713, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyClosing(), 127, Focus.TIMES, NOT_SERIALIZABLE),
+                planted(new TimelessMove(), 698, Focus.TIMES, "commit time goes back"),
+                planted(new UnawaitedIndex(), 361, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 11, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
-                planted(new LostGuards(), 369, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new LostGuards(), 475, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new UncheckedLocks(), 7, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new ForgottenParent(), 18, Focus.STREAMS, "The stream "),
                 planted(new LateChild(), 2, Focus.STREAMS, "lists no child"),
@@ -71,10 +71,10 @@ final class PlantedDefectsTest {
                 planted(SpoiledLog.CUT_SHORT, 1, Focus.BACKUPS, "/log/.* cut short"),
                 planted(new ForgottenJournal(), 1, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new UnclosedCut(), 29, Focus.BACKUPS, WRONG_RESTORE),
-                planted(new TimelessMove(), 110, Focus.BACKUPS, WRONG_RESTORE),
+                planted(new TimelessMove(), 124, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new BlindAlter(), 3, Focus.SCHEMAS, "lacks an acknowledged column"),
-                planted(new ForgottenTokens(), 165, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyConditions(), 157, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new ForgottenTokens(), 176, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyConditions(), 170, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 77, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 3, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(
@@ -83,7 +83,7 @@ final class PlantedDefectsTest {
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
                 planted(new EarlyDeparture(), 16, Focus.REMOVAL, "deletes a replica whose vote still counts"),
-                planted(new EndlessTenure(), 4, Focus.LOCKS, "A kept lock has several holders"));
+                planted(new EndlessTenure(), 15, Focus.LOCKS, "A kept lock has several holders"));
     }
 
     /**

@@ -6,7 +6,6 @@ import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
-import io.partita.engine.storage.StoreBudget;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +50,11 @@ public final class ServerCommand extends EngineCommand {
     @Override
     BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
         CompilerDirectives.warnOfUnknownSetting();
-        StoreBudget budget = StoreBudget.DEFAULT.owningHeap(Runtime.getRuntime().maxMemory());
         BackedUpStore store = EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
                         : new StoreLocation.Directory(place.data, null, false, cacheBytes()),
-                EmbeddedOptions.DEFAULT.withBudget(budget).withArchive(archive).withCapacity(capacity));
+                EmbeddedOptions.DEFAULT.owningHeap().withArchive(archive).withCapacity(capacity));
         isFull = store.engine().host()::isFull;
         return store;
     }
