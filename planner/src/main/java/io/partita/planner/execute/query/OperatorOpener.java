@@ -143,22 +143,22 @@ final class OperatorOpener {
                     .toList();
             return read == null ? null : Grouping.merge(node, keys, keys.size(), () -> read.open(all, steps), context);
         }
-        RowNode.HashJoin join = early.join();
-        ReducedRead left = ReducedRead.of(join.left(), early.left(), context);
-        return left == null
+        ReducedRead large = ReducedRead.of(early.large(), early.states(), context);
+        return large == null
                 ? null
                 : Grouping.merge(
                         node,
                         early.keys(),
-                        early.left().keys().size(),
-                        () -> counted(
-                                node.input(),
-                                HashJoin.open(
-                                        join,
-                                        partners -> left.open(all, steps),
-                                        () -> open(join.right(), all),
-                                        context)),
+                        early.firstState(),
+                        () -> counted(node.input(), joined(early, () -> large.open(all, steps), all)),
                         context);
+    }
+
+    private Cursor<Row> joined(EarlyGroups early, Supplier<Cursor<Row>> states, Demand all) {
+        RowNode.HashJoin join = early.join();
+        return early.isLeft()
+                ? HashJoin.open(join, partners -> states.get(), () -> open(join.right(), all), context)
+                : HashJoin.open(join, partners -> open(join.left(), all, partners), states, context);
     }
 
     private Cursor<Row> items(RowNode node, Demand demand) {

@@ -60,6 +60,14 @@ public enum AggregateFunction implements WindowFunction {
     /** A list of the first two values, for {@link OnlyValue}. */
     FIRST_TWO;
 
+    /** Whether a NULL counts as a value. */
+    public boolean countsNulls() {
+        return switch (this) {
+            case ARRAY_AGG, ANY_VALUE, SINGLE_VALUE, FIRST_TWO -> true;
+            default -> false;
+        };
+    }
+
     /** Whether it is a function of pairs of numbers. */
     public boolean takesPairs() {
         return switch (this) {

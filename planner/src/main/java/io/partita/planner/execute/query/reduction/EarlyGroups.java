@@ -11,52 +11,129 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups over a join whose aggregates read only the left side. The left rows are aggregated by their join keys first,
+ * Groups over a join whose aggregates read only the side with the large table. Its rows are aggregated by their join keys first,
  * where they are, so that few reach the join. A state then counts once for each partner, as its rows would.
  *
- * @param left what is made of the left rows
- * @param join of those tuples with the right side
+ * @param isLeft whether the large side is the left one
+ * @param states what is made of the rows of that side
+ * @param join of those tuples with the other side
  * @param keys of the groups, over the tuples of that join
  */
-public record EarlyGroups(GroupStates left, RowNode.HashJoin join, List<Scalar> keys) {
-    /** The left table has to have this many items for each of the right one, or most groups would be single rows. */
+public record EarlyGroups(boolean isLeft, GroupStates states, RowNode.HashJoin join, List<Scalar> keys) {
+    /** The large table has to have this many items for each of the other one, or most groups would be single rows. */
     private static final int LEAST_FAN_IN = 8;
 
-    /** Null if the node has another form, or if this does not promise fewer rows. */
+    /** The columns of one side among those of a join. */
+    private record Side(int first, int width) {
+        boolean has(int column) {
+            return column >= first && column < first + width;
+        }
+
+        boolean hasPlain(Scalar scalar) {
+            return SourceName.strip(scalar) instanceof Scalar.Column column && has(column.index());
+        }
+
+        /** The same scalar over rows in which this side begins elsewhere; null if it reads the other side. */
+        @Nullable
+        Scalar moved(Scalar scalar, int newFirst) {
+            if (scalar instanceof Scalar.Column column) {
+                return has(column.index()) ? new Scalar.Column(column.index() - first + newFirst) : null;
+            } else if (scalar instanceof Scalar.Call call && call.function().isDeterministic()) {
+                List<@Nullable Scalar> operands = call.operands().stream()
+                        .map(operand -> moved(operand, newFirst))
+                        .toList();
+                return operands.contains(null) ? null : new Scalar.Call(call.function(), operands);
+            }
+            return scalar instanceof Scalar.Call ? null : scalar;
+        }
+
+        Scalar alone(Scalar scalar) {
+            return Objects.requireNonNull(moved(scalar, 0));
+        }
+
+        AggregateCall alone(AggregateCall call) {
+            List<Scalar> operands = call.operands().stream().map(this::alone).toList();
+            return new AggregateCall(call.function(), operands, call.distinct(), null, List.of());
+        }
+    }
+
+    /**
+     * Returns null if the node has another form, or if this does not promise fewer rows.
+     *
+     * @param node has only calls whose states can be merged
+     */
     public static @Nullable EarlyGroups of(RowNode.Aggregate node) {
         if (!(node.input() instanceof RowNode.HashJoin join)
                 || join.condition() != null
                 || join.keys().isEmpty()
-                || (join.kind() != JoinKind.INNER && join.kind() != JoinKind.LEFT)
-                || items(join.left()) < LEAST_FAN_IN * Math.max(1, items(join.right()))
-                || !node.calls().stream().allMatch(call -> isOfLeftColumns(call, join.leftWidth()))) {
+                || (join.kind() != JoinKind.INNER && join.kind() != JoinKind.LEFT)) {
             return null;
         }
-        List<Scalar> leftKeys = new ArrayList<>();
+        Side left = new Side(0, join.leftWidth());
+        Side right = new Side(join.leftWidth(), join.rightWidth());
+        if (isLarge(join.left(), join.right())) {
+            return of(node, join, true, left, right);
+        }
+        return isLarge(join.right(), join.left())
+                        && (join.kind() == JoinKind.INNER
+                                || node.calls().stream().allMatch(EarlyGroups::skipsNulls))
+                ? of(node, join, false, right, left)
+                : null;
+    }
+
+    private static @Nullable EarlyGroups of(
+            RowNode.Aggregate node, RowNode.HashJoin join, boolean isLeft, Side large, Side small) {
+        if (!node.calls().stream().allMatch(call -> isOfPlainColumns(call, large))) {
+            return null;
+        }
+        List<Scalar> earlyKeys = new ArrayList<>();
         List<JoinKey> joinKeys = new ArrayList<>();
         for (JoinKey key : join.keys()) {
-            joinKeys.add(new JoinKey(new Scalar.Column(leftKeys.size()), key.right(), key.nullsMatch()));
-            leftKeys.add(key.left());
+            Scalar early = new Scalar.Column(earlyKeys.size());
+            joinKeys.add(new JoinKey(isLeft ? early : key.left(), isLeft ? key.right() : early, key.nullsMatch()));
+            earlyKeys.add(isLeft ? key.left() : key.right());
         }
-        node.keys().stream().filter(key -> isLeftColumn(key, join.leftWidth())).forEach(leftKeys::add);
-        int width = leftKeys.size() + node.calls().size();
-        List<Scalar> keys = new ArrayList<>();
-        for (Scalar key : node.keys()) {
-            Scalar moved = isLeftColumn(key, join.leftWidth())
-                    ? new Scalar.Column(leftKeys.indexOf(key))
-                    : ofRight(key, join.leftWidth(), width);
-            if (moved == null) {
-                return null;
-            }
-            keys.add(moved);
+        node.keys().stream().filter(large::hasPlain).map(large::alone).forEach(earlyKeys::add);
+        int width = earlyKeys.size() + node.calls().size();
+        List<@Nullable Scalar> keys = node.keys().stream()
+                .map(key -> large.hasPlain(key)
+                        ? new Scalar.Column(large.first() + earlyKeys.indexOf(large.alone(key)))
+                        : small.moved(key, isLeft ? width : 0))
+                .toList();
+        if (keys.contains(null)) {
+            return null;
         }
         return new EarlyGroups(
-                new GroupStates(leftKeys, node.calls()),
-                new RowNode.HashJoin(join.kind(), join.left(), join.right(), width, join.rightWidth(), joinKeys, null),
+                isLeft,
+                new GroupStates(
+                        earlyKeys, node.calls().stream().map(large::alone).toList()),
+                new RowNode.HashJoin(
+                        join.kind(),
+                        join.left(),
+                        join.right(),
+                        isLeft ? width : small.width(),
+                        isLeft ? small.width() : width,
+                        joinKeys,
+                        null),
                 keys);
+    }
+
+    /** The side whose rows are aggregated first. */
+    public RowNode large() {
+        return isLeft ? join.left() : join.right();
+    }
+
+    /** The column of the join that has the state of the first call. */
+    public int firstState() {
+        return (isLeft ? 0 : join.leftWidth()) + states.keys().size();
+    }
+
+    private static boolean isLarge(RowNode side, RowNode other) {
+        return items(side) >= LEAST_FAN_IN * Math.max(1, items(other));
     }
 
     private static long items(RowNode node) {
@@ -67,28 +144,16 @@ public record EarlyGroups(GroupStates left, RowNode.HashJoin join, List<Scalar> 
                 .orElse(0);
     }
 
+    /** A left row without a partner has no states, so it must not count. */
+    private static boolean skipsNulls(AggregateCall call) {
+        return !call.operands().isEmpty() && !call.function().countsNulls();
+    }
+
     /** An expression could fail for a row that has no partner, and a plain column cannot. */
-    private static boolean isOfLeftColumns(AggregateCall call, int leftWidth) {
+    private static boolean isOfPlainColumns(AggregateCall call, Side side) {
         return call.filter() == null
                 && call.function() != AggregateFunction.SINGLE_VALUE
                 && (call.function() == AggregateFunction.GROUPING
-                        || call.operands().stream().allMatch(operand -> isLeftColumn(operand, leftWidth)));
-    }
-
-    private static boolean isLeftColumn(Scalar scalar, int leftWidth) {
-        return SourceName.strip(scalar) instanceof Scalar.Column column && column.index() < leftWidth;
-    }
-
-    /** A scalar of the right columns after the left side has got another width; null if it reads a left column. */
-    private static @Nullable Scalar ofRight(Scalar scalar, int leftWidth, int newWidth) {
-        if (scalar instanceof Scalar.Column column) {
-            return column.index() < leftWidth ? null : new Scalar.Column(column.index() - leftWidth + newWidth);
-        } else if (scalar instanceof Scalar.Call call && call.function().isDeterministic()) {
-            List<@Nullable Scalar> operands = call.operands().stream()
-                    .map(operand -> ofRight(operand, leftWidth, newWidth))
-                    .toList();
-            return operands.contains(null) ? null : new Scalar.Call(call.function(), operands);
-        }
-        return scalar instanceof Scalar.Call ? null : scalar;
+                        || call.operands().stream().allMatch(side::hasPlain));
     }
 }

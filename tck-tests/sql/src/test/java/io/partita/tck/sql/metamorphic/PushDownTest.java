@@ -40,6 +40,11 @@ class PushDownTest {
             "SELECT COUNT(*), MAX(amount), AVG(shop) FROM $sales WHERE day = 7 AND id % 2 = 1",
             "SELECT city, COUNT(*), SUM(amount), COUNT(DISTINCT day) FROM $sales JOIN $shops ON shops.id = shop GROUP BY city ORDER BY 1",
             "SELECT UPPER(city), day, AVG(amount) FROM $sales LEFT JOIN $shops ON chain = shop GROUP BY ROLLUP (UPPER(city), day) ORDER BY 1, 2, 3",
+            "SELECT shops.id, COUNT(sales.id), SUM(amount), AVG(amount), MIN(note), COUNT(DISTINCT day) FROM $shops LEFT JOIN $sales ON shop = shops.id + 10 GROUP BY 1 ORDER BY 1",
+            "SELECT city, day, GROUPING(day), CORR(amount, sales.id), BIT_OR(day) FROM $shops LEFT JOIN $sales ON shop = chain GROUP BY ROLLUP (city, day) ORDER BY 1, 2, 3",
+            "SELECT chain, COUNT(*), COUNT(shop) FROM $shops LEFT JOIN $sales ON shop = chain GROUP BY chain ORDER BY 1",
+            "SELECT COUNT(day), MAX(amount) FROM $shops LEFT JOIN $sales ON shop = chain + 100",
+            "SELECT shop, COUNT(day), COUNT(city) FROM $shops LEFT JOIN $sales ON shop = chain GROUP BY shop ORDER BY 1",
             "SELECT SUM(1 / (shop - 24)) FROM $sales JOIN $shops ON shops.id = shop",
             "SELECT COUNT(*), MIN(amount) FROM $sales JOIN $shops ON chain + 100 = shop");
 
@@ -115,6 +120,13 @@ class PushDownTest {
                     .last()
                     .asString()
                     .startsWith("v has 2 values that are not");
+            assertThat(
+                            rows(
+                                    connection,
+                                    "EXPLAIN ANALYZE SELECT city, COUNT(day) FROM shops LEFT JOIN sales ON shop = shops.id GROUP BY city"))
+                    .as("The join gets groups in the place of the 1,600 sales that have a shop")
+                    .anyMatch(line -> line.contains("HashJoin LEFT"))
+                    .noneMatch(line -> line.contains("yielded: 1,600 rows"));
             assertThatThrownBy(() -> rows(connection, "SELECT SUM(1 / (id - 1234)) FROM sales"))
                     .hasFieldOrPropertyWithValue("SQLState", "22012");
             assertThatThrownBy(() -> rows(frugal, "SELECT SUM(amount) FROM sales"))

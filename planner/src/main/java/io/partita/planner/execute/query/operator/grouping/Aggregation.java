@@ -62,10 +62,7 @@ public final class Aggregation {
         this.stateColumn = stateColumn;
         this.call = call;
         this.arguments = arguments;
-        this.countsNulls = switch (call.function()) {
-            case ARRAY_AGG, ANY_VALUE, SINGLE_VALUE, FIRST_TWO -> true;
-            default -> false;
-        };
+        this.countsNulls = call.function().countsNulls();
         this.operand = call.operands().isEmpty() ? null : call.operands().get(0);
         this.order = call.order().isEmpty() ? null : new RowOrder(call.order());
         this.types = call.function().operandTypes();
@@ -233,7 +230,10 @@ public final class Aggregation {
     /** Lets the accumulator see a row. */
     void add(Accumulator accumulator, Row row) {
         if (stateColumn >= 0) {
-            ((Accumulator.Mergeable) accumulator).merge(state(row));
+            AttributeValue state = state(row);
+            if (state != NullValue.NULL) {
+                ((Accumulator.Mergeable) accumulator).merge(state);
+            }
             return;
         }
         AttributeValue value = value(row);
@@ -242,6 +242,7 @@ public final class Aggregation {
         }
     }
 
+    /** NULL stands for no rows, as where a left join has found none. */
     private AttributeValue state(Row row) {
         return Objects.requireNonNull(((Tuple) row).value(stateColumn));
     }
@@ -249,7 +250,7 @@ public final class Aggregation {
     /** The values that a row adds to an accumulator that {@link #grows}. */
     List<AttributeValue> values(Row row) {
         if (stateColumn >= 0) {
-            return ((AttributeValue.ListValue) state(row)).elements();
+            return state(row) instanceof AttributeValue.ListValue values ? values.elements() : List.of();
         }
         AttributeValue value = value(row);
         return value == null ? List.of() : List.of(value);
