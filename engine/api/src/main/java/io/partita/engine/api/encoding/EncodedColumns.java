@@ -25,6 +25,13 @@ public final class EncodedColumns {
     public static final int WORDS = 3;
 
     private static final int DATE_LENGTH = 10;
+
+    /** The bytes of "0000-00-", and what lifts each difference from them to its high bit if it is no digit or no hyphen. */
+    private static final long ZERO_MONTH = 0x2D30302D30303030L;
+
+    private static final long MONTH_MARGINS = 0x7F76767F76767676L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
+
     private static final int[] DAYS =
             Arrays.stream(Month.values()).mapToInt(Month::minLength).toArray();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -145,14 +152,17 @@ public final class EncodedColumns {
     /** Returns a date such as {@code 2024-05-17} as 20240517, or {@link #NOT_FIXED} for any other value, and for a leap day. */
     public long date(int place) {
         int at = starts[place] + 2;
-        if (lengths[place] != 2 + DATE_LENGTH || !isText(place) || bytes[at + 4] != '-' || bytes[at + 7] != '-') {
+        if (lengths[place] != 2 + DATE_LENGTH || !isText(place)) {
             return NOT_FIXED;
         }
-        int century = twoDigits(at);
-        int year = twoDigits(at + 2);
-        int month = twoDigits(at + 5);
-        int day = twoDigits(at + 8);
-        return century >= 0 && year >= 0 && month >= 1 && month <= 12 && day >= 1 && day <= DAYS[month - 1]
+        long digits = (long) LONGS.get(bytes, at) ^ ZERO_MONTH;
+        long pairs = digits * 10 + (digits >>> Byte.SIZE);
+        int century = (byte) pairs;
+        int year = (byte) (pairs >>> (2 * Byte.SIZE));
+        int month = (byte) (pairs >>> (5 * Byte.SIZE));
+        int day = twoDigits(at + Long.BYTES);
+        boolean hasDigits = ((digits | (digits + MONTH_MARGINS)) & HIGH_BITS) == 0;
+        return hasDigits && month >= 1 && month <= 12 && day >= 1 && day <= DAYS[month - 1]
                 ? ((century * 100L + year) * 100 + month) * 100 + day
                 : NOT_FIXED;
     }

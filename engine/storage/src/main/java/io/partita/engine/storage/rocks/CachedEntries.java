@@ -17,8 +17,6 @@ final class CachedEntries implements OrderedStore.Entries {
     /** A write to one entry costs the cache about so much. */
     static final int RUN_BYTES = 32 << 10;
 
-    private static final int PREFETCHED_ENTRIES = 8;
-
     private final RangeCache cache;
     private final RocksEntries stored;
     private final byte[] to;
@@ -71,8 +69,8 @@ final class CachedEntries implements OrderedStore.Entries {
             }
             enter(rest);
         }
-        if (run != null && index % PREFETCHED_ENTRIES == 0) {
-            prefetched = run.prefetch(index, Math.min(end - index, PREFETCHED_ENTRIES));
+        if (run != null && index % CachedRun.PREFETCHED_ENTRIES == 0) {
+            prefetched = run.prefetch(index, end);
         }
         entries++;
         return true;

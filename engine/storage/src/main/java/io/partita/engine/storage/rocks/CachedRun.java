@@ -13,6 +13,8 @@ final class CachedRun {
 
     static final int OVERHEAD_BYTES = 328;
 
+    static final int PREFETCHED_ENTRIES = 8;
+
     private static final int CACHE_LINE = 64;
     private static final int PREFETCHED_BYTES = 5 * CACHE_LINE;
 
@@ -130,10 +132,10 @@ final class CachedRun {
         return Arrays.copyOfRange(keys, keyStarts[index], keyStarts[index + 1]);
     }
 
-    /** Reads a byte from the first cache lines of some values, so that the processor waits for them together. */
-    int prefetch(int first, int count) {
+    /** Reads a byte from the first cache lines of the next values before an end, so that the processor waits for them together. */
+    int prefetch(int first, int end) {
         int sum = 0;
-        for (int i = first; i < first + count; i++) {
+        for (int i = first; i < Math.min(end, first + PREFETCHED_ENTRIES); i++) {
             byte[] value = values[i];
             for (int at = 0; at < PREFETCHED_BYTES && at < value.length; at += CACHE_LINE) {
                 sum += value[at];

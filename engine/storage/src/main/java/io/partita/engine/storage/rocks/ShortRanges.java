@@ -39,10 +39,15 @@ record ShortRanges(RangeCache cache, RangeCache ofScans) {
         private final int end;
         private int index;
 
+        /** Keeps the compiler from dropping the reads that prefetch. */
+        @SuppressWarnings("UnusedVariable")
+        private final int prefetched;
+
         RunEntries(CachedRun run, int first, int end) {
             this.run = run;
             this.index = first - 1;
             this.end = end;
+            this.prefetched = run.prefetch(first, end);
         }
 
         @Override
