@@ -160,7 +160,8 @@ class RollingRestartTest {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, wide TEXT)");
             // So many rows do not fit one commit with that memory.
-            statement.execute(
+            executeAcrossHandovers(
+                    statement,
                     "INSERT INTO " + table + " SELECT n, repeat('x', 1000) FROM generate_series(2, 1000) g (n)");
             connection.setAutoCommit(false);
             statement.execute("INSERT INTO " + table + " VALUES (1, 'x')");
@@ -169,6 +170,20 @@ class RollingRestartTest {
 
             assertThat(statement.executeUpdate("DELETE FROM " + table + " WHERE id IN (1, 1000) AND n = 7"))
                     .isEqualTo(2);
+        }
+    }
+
+    /** Nodes of 0.5.0 hand leadership over soon after their start, and do not wait for the holders of locks. */
+    private static void executeAcrossHandovers(Statement statement, String text) throws SQLException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                statement.execute(text);
+                return;
+            } catch (SQLException failure) {
+                if (attempt == 3 || !failure.getMessage().contains("has lost the lock of the table")) {
+                    throw failure;
+                }
+            }
         }
     }
 
