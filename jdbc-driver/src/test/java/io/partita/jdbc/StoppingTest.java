@@ -92,7 +92,8 @@ class StoppingTest {
     @Test
     void aCancelledCreateIndexStopsWaitingForTheIndex() {
         hook = () -> statement.cancel();
-        asked.set(2);
+        // The store may fill the index before it is asked twice, so the cancellation comes at the last look before the wait.
+        asked.set(3);
         assertRefused("08007", () -> statement.execute("CREATE GLOBAL INDEX by_x ON orders (x STRING)"))
                 .hasMessageContaining("goes on filling");
     }
