@@ -19,6 +19,7 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.limit.PlanningWork;
@@ -183,12 +184,20 @@ final class GroupBinder {
         }
         AggregateCall bound = new AggregateCall(
                 variant(function, operands),
-                operands,
+                function == AggregateFunction.COUNT && !call.distinct() && areNeverNull(operands)
+                        ? List.of()
+                        : operands,
                 call.distinct(),
                 call.filter().map(expressions::condition).orElse(null),
                 order);
         allow(before, placeBefore);
         return bound;
+    }
+
+    /** Tools write COUNT(1) for COUNT(*), and both get the same plan. */
+    private static boolean areNeverNull(List<Scalar> operands) {
+        return operands.stream()
+                .allMatch(operand -> operand instanceof Scalar.Constant constant && Truth.isKnown(constant.value()));
     }
 
     /** An aggregate that reads only columns of the queries around belongs to them. */

@@ -45,6 +45,7 @@ class PushDownTest {
             "SELECT chain, COUNT(*), COUNT(shop) FROM $shops LEFT JOIN $sales ON shop = chain GROUP BY chain ORDER BY 1",
             "SELECT COUNT(day), MAX(amount) FROM $shops LEFT JOIN $sales ON shop = chain + 100",
             "SELECT shop, COUNT(day), COUNT(city) FROM $shops LEFT JOIN $sales ON shop = chain GROUP BY shop ORDER BY 1",
+            "SELECT city, COUNT(1), COUNT('x'), COUNT(*), COUNT(NULL), COUNT(DISTINCT 1) FROM $sales JOIN $shops ON shops.id = shop GROUP BY city ORDER BY 1",
             "SELECT SUM(1 / (shop - 24)) FROM $sales JOIN $shops ON shops.id = shop",
             "SELECT COUNT(*), MIN(amount) FROM $sales JOIN $shops ON chain + 100 = shop");
 
@@ -127,6 +128,23 @@ class PushDownTest {
                     .as("The join gets groups in the place of the 1,600 sales that have a shop")
                     .anyMatch(line -> line.contains("HashJoin LEFT"))
                     .noneMatch(line -> line.contains("yielded: 1,600 rows"));
+            assertThat(
+                            rows(
+                                    connection,
+                                    "EXPLAIN ANALYZE SELECT city, COUNT(1) FROM sales JOIN shops ON shop = shops.id GROUP BY city"))
+                    .anyMatch(line -> line.contains("HashJoin INNER"))
+                    .noneMatch(line -> line.contains("yielded: 1,600 rows"));
+            assertThat(
+                            rows(
+                                    connection,
+                                    "EXPLAIN ANALYZE SELECT city, COUNT(day + 1) FROM sales JOIN shops ON shop = shops.id GROUP BY city"))
+                    .as("An expression is computed only after the join")
+                    .anyMatch(line -> line.contains("yielded: 1,600 rows"));
+            assertThat(
+                            rows(
+                                    connection,
+                                    "SELECT COUNT(1), COUNT(*), COUNT(NULL), COUNT(DISTINCT 1), COUNT(1) FILTER (WHERE day = 7) FROM sales"))
+                    .startsWith("2000", "2000", "0", "1", "50");
             assertThatThrownBy(() -> rows(connection, "SELECT SUM(1 / (id - 1234)) FROM sales"))
                     .hasFieldOrPropertyWithValue("SQLState", "22012");
             assertThatThrownBy(() -> rows(frugal, "SELECT SUM(amount) FROM sales"))
