@@ -4,12 +4,14 @@ import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Translates one of PostgreSQL's regular expressions for RE2. One that looks ahead or behind, or has a backreference, is translated for
@@ -30,7 +32,8 @@ public final class AdvancedPattern {
             Pattern.DOTALL);
     private static final Pattern IN_BRACKETS =
             Pattern.compile("\\[:\\w+:]|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\.|[]\\[&]");
-    private static final Pattern BACKTRACKING = Pattern.compile("\\(\\?<?[=!]|\\\\[1-9mM]");
+    private static final Pattern LOOKAROUND = Pattern.compile("\\(\\?<?[=!]");
+    private static final Pattern BACKTRACKING = Pattern.compile(LOOKAROUND + "|\\\\[1-9mM]");
     private static final Map<String, String> CLASSES = Map.ofEntries(
             Map.entry("alpha", "a-zA-Z"),
             Map.entry("alnum", "a-zA-Z0-9"),
@@ -86,14 +89,19 @@ public final class AdvancedPattern {
 
     private Function<StoppableText, Search> compile() {
         boolean backtracks = tokens.stream().anyMatch(BACKTRACKING.asMatchPredicate());
-        // The first quantifier decides whether the whole match is the longest or the shortest.
-        boolean isShortest = tokens.stream()
+        BitSet inLookaround = inLookaround();
+        // The first quantifier of the matched text decides whether the whole match is the longest or the shortest.
+        boolean isShortest = IntStream.range(0, tokens.size())
+                .filter(place -> !inLookaround.get(place))
+                .mapToObj(tokens::get)
                 .filter(QUANTIFIER.asMatchPredicate())
                 .findFirst()
                 .filter(AdvancedPattern::isLazy)
                 .isPresent();
         StringBuilder translated = new StringBuilder(ignoresCase ? "(?i)" : "");
-        for (String token : tokens) {
+        for (int place = 0; place < tokens.size(); place++) {
+            // Parentheses within a lookahead or lookbehind capture nothing.
+            String token = inLookaround.get(place) && tokens.get(place).equals("(") ? "(?:" : tokens.get(place);
             if (QUANTIFIER.matcher(token).matches()) {
                 translated.append(token).append(isShortest && !isLazy(token) ? "?" : "");
             } else {
@@ -107,6 +115,22 @@ public final class AdvancedPattern {
         com.google.re2j.Pattern pattern = com.google.re2j.Pattern.compile(
                 translated.toString(), isShortest ? 0 : com.google.re2j.Pattern.LONGEST_MATCH);
         return text -> Search.of(pattern.matcher(text));
+    }
+
+    /** The places of the tokens that belong to a lookahead or lookbehind. */
+    private BitSet inLookaround() {
+        BitSet places = new BitSet();
+        int depth = 0;
+        for (int place = 0; place < tokens.size(); place++) {
+            String token = tokens.get(place);
+            if (LOOKAROUND.matcher(token).matches() || (depth > 0 && token.startsWith("("))) {
+                depth++;
+            } else if (depth > 0 && token.equals(")")) {
+                depth--;
+            }
+            places.set(place, depth > 0);
+        }
+        return places;
     }
 
     private static boolean isLazy(String quantifier) {

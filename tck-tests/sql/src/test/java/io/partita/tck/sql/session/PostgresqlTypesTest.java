@@ -170,4 +170,20 @@ class PostgresqlTypesTest {
     void backtrackingIsBounded(String test) {
         assertThatThrownBy(() -> run("SELECT " + test)).hasMessageContaining("too many steps");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            SUBSTRING('bab' FROM '.(?=(a|ab)+)') -> b
+            SUBSTRING('abc' FROM '(?<=(a))b(c)') -> c
+            SUBSTRING('abc' FROM '(?!((x)|y))(a)') -> a
+            SUBSTRING('aaa' FROM '(?=a+?)a+') -> aaa
+            SUBSTRING('aaa' FROM '(?=a+)a+?') -> a
+            SUBSTRING('aab' FROM '(?=(?=(a))[(]?)(a)\\1') -> a
+            regexp_replace('ab', '(?=(a))(a)(b)', '\\2\\1') -> ba
+            array_length(regexp_match('ab', '(a)(?=(b))'), 1) -> 1
+            """)
+    void aLookaroundCapturesNothingAndLeavesTheGreedOfItsPattern(String expression, String expected)
+            throws SQLException {
+        assertThat(run("SELECT " + expression)).isEqualTo(expected);
+    }
 }
