@@ -33,9 +33,11 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -211,11 +213,26 @@ final class FromBinder {
             markOptional(kind(join), earlier, leftSources);
             return joined;
         }
+        if (meant instanceof Relation.TableFunction function
+                && join.kind() == Relation.JoinKind.CROSS
+                && join.condition().isEmpty()) {
+            return beside(left, function);
+        }
         Supplier<BoundRelation> right = source(join.right());
         JoinKind kind = kind(join);
         markOptional(kind, earlier, leftSources);
         Scalar condition = condition(join, kind, earlier, leftSources);
         return () -> new BoundRelation.Joined(kind, left.get(), right.get(), condition);
+    }
+
+    /** Only binding shows whether a subquery among the arguments names a table before the function. */
+    private Supplier<BoundRelation> beside(Supplier<BoundRelation> left, Relation.TableFunction function) {
+        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
+        Supplier<BoundRelation> input = () -> owners.contains(RelationScope.Owner.THIS) ? left.get() : oneRow();
+        Supplier<BoundRelation> rows = scope.owners(owners, () -> laterals.function(function, input, false));
+        return owners.contains(RelationScope.Owner.THIS)
+                ? rows
+                : () -> new BoundRelation.Joined(JoinKind.INNER, left.get(), rows.get(), null);
     }
 
     private void markOptional(JoinKind kind, int firstLeft, int firstRight) {

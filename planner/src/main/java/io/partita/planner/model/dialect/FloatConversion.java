@@ -30,7 +30,10 @@ public enum FloatConversion implements ScalarFunction {
     /** A decimal that compares with stored REALs as the operand does with their exact values, so that their keys still serve. */
     BESIDE_REAL,
     /** As BESIDE_REAL, but a number with more digits than a REAL has stays as it is. */
-    EXACT_BESIDE_REAL;
+    EXACT_BESIDE_REAL,
+
+    /** As TO_WHOLE, but with all digits of a REAL, of which its shortest decimal may lack some. */
+    REAL_TO_WHOLE;
 
     private static final MathContext DOUBLE_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
     private static final MathContext REAL_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
@@ -42,7 +45,7 @@ public enum FloatConversion implements ScalarFunction {
         }
         boolean isReal = source.equals(ValueForm.REAL);
         return switch (target) {
-            case INTEGER, BIGINT -> TO_WHOLE;
+            case INTEGER, BIGINT -> isReal ? REAL_TO_WHOLE : TO_WHOLE;
             case NUMBER -> isReal ? REAL_TO_DECIMAL : DOUBLE_TO_DECIMAL;
             case DOUBLE -> isReal ? REAL_TO_DOUBLE : null;
             default -> null;
@@ -60,7 +63,7 @@ public enum FloatConversion implements ScalarFunction {
 
     public ValueForm form() {
         return switch (this) {
-            case TO_DOUBLE, REAL_TO_DOUBLE, TO_WHOLE -> ValueForm.DOUBLE;
+            case TO_DOUBLE, REAL_TO_DOUBLE, TO_WHOLE, REAL_TO_WHOLE -> ValueForm.DOUBLE;
             case TO_REAL -> ValueForm.REAL;
             case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL, EXACT_BESIDE_REAL -> ValueForm.decimal(0);
         };
@@ -85,6 +88,7 @@ public enum FloatConversion implements ScalarFunction {
             case TO_DOUBLE, TO_REAL -> TypeBounds.shortest(number, this == TO_REAL);
             case REAL_TO_DOUBLE -> TypeBounds.shortest(real(number), false);
             case TO_WHOLE -> new BigDecimal(Math.rint(number));
+            case REAL_TO_WHOLE -> new BigDecimal(Math.rint(real(number)));
             case DOUBLE_TO_DECIMAL -> new BigDecimal(number, DOUBLE_DIGITS);
             case REAL_TO_DECIMAL -> new BigDecimal(real(number), REAL_DIGITS);
             case BESIDE_REAL, EXACT_BESIDE_REAL -> besideReal(number);
@@ -123,7 +127,7 @@ public enum FloatConversion implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this != TO_WHOLE;
+        return this != TO_WHOLE && this != REAL_TO_WHOLE;
     }
 
     @Override

@@ -186,4 +186,40 @@ class PostgresqlTypesTest {
             throws SQLException {
         assertThat(run("SELECT " + expression)).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            SELECT (-2147483648)::real::int, 123456789::real::bigint, 2.5::real::int, 3.5::real::int -> -2147483648, 123456792, 2, 4
+            CREATE TABLE wholes (n BIGINT); INSERT INTO wholes VALUES (123456789::real); SELECT n FROM wholes -> 123456792
+            """)
+    void aRealBecomesAWholeNumberWithAllItsDigits(String script, String expected) throws SQLException {
+        assertThat(run(script)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            SELECT 1 WHERE NOT EXISTS (SELECT MAX(1)) -> ""
+            SELECT 'B' HAVING NOT EXISTS (SELECT MAX('a')) -> ""
+            SELECT COUNT(*) WHERE NOT EXISTS (SELECT MAX(id) FROM days) -> 0
+            SELECT COUNT(*) FROM days, (SELECT 1 WHERE NOT EXISTS (SELECT MAX(1))) AS absent -> 0
+            SELECT 2 UNION ALL SELECT 1 WHERE NOT EXISTS (SELECT COUNT(*)) -> 2
+            SELECT EXISTS (SELECT 1 WHERE NOT EXISTS (SELECT MAX(1)))::int -> 0
+            """)
+    void aQueryWithoutATableMayHaveAConditionThatNeverHolds(String query, String expected) throws SQLException {
+        assertThat(run(query)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            unnest(ARRAY(SELECT e FROM unnest(ARRAY[id, 5]) e)) f (x) -> 1, 5
+            generate_series(1, (SELECT id + 1)) x -> 1, 2
+            generate_series(1, (SELECT COUNT(*) + 2 FROM days d WHERE d.id = days.id)) x -> 1, 2, 3
+            generate_series((SELECT MAX(id) FROM days), 2) x -> 1, 2
+            generate_series(2, (SELECT (SELECT days.id))) x -> ""
+            """)
+    void aSubqueryInTheArgumentsOfAFunctionSeesTheTablesBeforeIt(String function, String expected) throws SQLException {
+        assertThat(run("SELECT x FROM days, " + function + " ORDER BY x")).isEqualTo(expected);
+        assertThat(run("SELECT x FROM days CROSS JOIN " + function + " ORDER BY x"))
+                .isEqualTo(expected);
+    }
 }
