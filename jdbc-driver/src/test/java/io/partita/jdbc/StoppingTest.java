@@ -92,7 +92,7 @@ class StoppingTest {
     @Test
     void aCancelledCreateIndexStopsWaitingForTheIndex() {
         hook = () -> statement.cancel();
-        // The store may fill the index before it is asked twice, so the cancellation comes at the last look before the wait.
+        // The cancellation comes just before the wait, because the store may fill the index at any moment.
         asked.set(3);
         assertRefused("08007", () -> statement.execute("CREATE GLOBAL INDEX by_x ON orders (x STRING)"))
                 .hasMessageContaining("goes on filling");
