@@ -76,7 +76,7 @@ public sealed interface BoundRelation {
     }
 
     /** A leaf that needs no planning: the records of a stream, or the catalog. */
-    record Planned(RowNode node, int width, double rows) implements BoundRelation {}
+    record Planned(RowNode.Uncounted node, int width) implements BoundRelation {}
 
     /**
      * One use of a common table.

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds the views of {@code information_schema} and {@code pg_catalog}. */
 final class CatalogViews {
-    /** The catalog is not counted before it is read. */
-    private static final double ROWS = 100;
 
     private CatalogViews() {}
 
@@ -61,8 +59,7 @@ final class CatalogViews {
                 .map(view -> new BoundRelation.Query(
                         new BoundRelation.Planned(
                                 new RowNode.Catalog(view, null),
-                                view.descriptions().size(),
-                                ROWS),
+                                view.descriptions().size()),
                         binding.has(Meaning.EXACT_CATALOG) ? view.exactDescriptions() : view.descriptions()));
     }
 

@@ -128,8 +128,7 @@ final class CommonTables {
                 .rowsOfShared(
                         table,
                         new BoundStatement.Related(new BoundRelation.Query(query.relation(), columns), null, false));
-        return new BoundRelation.Query(
-                new BoundRelation.Planned(rows, width, RelationBinder.STAGE_ROWS), query.columns(), query.star());
+        return new BoundRelation.Query(new BoundRelation.Planned(rows, width), query.columns(), query.star());
     }
 
     private static List<String> labels(BoundRelation.Query query) {

@@ -33,11 +33,9 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * bound, because only then it is known which attributes of the tables are needed.
  */
 final class FromBinder {
-    /** A stream does not say how many records it has. */
-    private static final double CHANGES = 10_000;
 
     private final Binding binding;
     private final RelationBinder relations;
@@ -99,7 +95,7 @@ final class FromBinder {
         } else if (relation instanceof Join join) {
             return join(LateralBinder.leftDeep(join));
         } else if (relation instanceof Relation.TableFunction function) {
-            return laterals.function(function, FromBinder::oneRow, false);
+            return laterals.function(laterals.bind(function), FromBinder::oneRow, false);
         } else if (relation instanceof Relation.Unnested unnested
                 && (outer != null || !(unnested.source() instanceof Expression.PathExpression))) {
             return laterals.path(unnested, FromBinder::oneRow, false);
@@ -164,7 +160,7 @@ final class FromBinder {
         return columns(
                 changes.alias().orElse(new Identifier("changes", false, changes.position())),
                 new BoundRelation.Query(
-                        new BoundRelation.Planned(new RowNode.Changes(source), ChangeSource.COLUMNS.size(), CHANGES),
+                        new BoundRelation.Planned(new RowNode.Changes(source), ChangeSource.COLUMNS.size()),
                         source.columns()));
     }
 
@@ -207,32 +203,20 @@ final class FromBinder {
         Supplier<BoundRelation> left = source(join.left());
         int leftSources = scope.sources().size();
         Relation meant = laterals.orFunction(join.right());
-        if (LateralBinder.seesLeft(meant)) {
-            Supplier<BoundRelation> joined =
-                    laterals.join(new Join(join.kind(), join.left(), meant, join.condition(), join.position()), left);
+        LateralBinder.BoundCall call =
+                meant instanceof Relation.TableFunction function ? laterals.bind(function) : null;
+        if (call == null ? LateralBinder.maySeeLeft(meant) : call.seesLeft()) {
+            Supplier<BoundRelation> joined = laterals.join(
+                    new Join(join.kind(), join.left(), meant, join.condition(), join.position()), call, left);
             markOptional(kind(join), earlier, leftSources);
             return joined;
         }
-        if (meant instanceof Relation.TableFunction function
-                && join.kind() == Relation.JoinKind.CROSS
-                && join.condition().isEmpty()) {
-            return beside(left, function);
-        }
-        Supplier<BoundRelation> right = source(join.right());
+        Supplier<BoundRelation> right =
+                call == null ? source(join.right()) : laterals.function(call, FromBinder::oneRow, false);
         JoinKind kind = kind(join);
         markOptional(kind, earlier, leftSources);
         Scalar condition = condition(join, kind, earlier, leftSources);
         return () -> new BoundRelation.Joined(kind, left.get(), right.get(), condition);
-    }
-
-    /** Only binding shows whether a subquery among the arguments names a table before the function. */
-    private Supplier<BoundRelation> beside(Supplier<BoundRelation> left, Relation.TableFunction function) {
-        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
-        Supplier<BoundRelation> input = () -> owners.contains(RelationScope.Owner.THIS) ? left.get() : oneRow();
-        Supplier<BoundRelation> rows = scope.owners(owners, () -> laterals.function(function, input, false));
-        return owners.contains(RelationScope.Owner.THIS)
-                ? rows
-                : () -> new BoundRelation.Joined(JoinKind.INNER, left.get(), rows.get(), null);
     }
 
     private void markOptional(JoinKind kind, int firstLeft, int firstRight) {

@@ -28,12 +28,15 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What makes rows for each row before it: the elements of a path, UNNEST, GENERATE_SERIES and lateral subqueries. */
 final class LateralBinder {
@@ -45,11 +48,18 @@ final class LateralBinder {
     private final ExpressionBinder expressions;
 
     /** A collection, and the columns that each element makes. A column without a label is called as the function is. */
-    private record ElementSource(Scalar collection, List<ColumnDescription> columns) {
+    record ElementSource(Scalar collection, List<ColumnDescription> columns) {
         ElementSource(Scalar collection, SqlType type) {
             this(collection, List.of(column("", type)));
         }
     }
+
+    /**
+     * A function in FROM, with its arguments bound.
+     *
+     * @param seesLeft whether they name a table before it, perhaps within a subquery
+     */
+    record BoundCall(TableFunction written, ElementSource source, boolean seesLeft) {}
 
     LateralBinder(Binding binding, RelationBinder relations, RelationScope scope) {
         this.binding = binding;
@@ -58,16 +68,17 @@ final class LateralBinder {
         this.expressions = new ExpressionBinder(binding.fixed(), scope);
     }
 
-    /** Whether the right side of a join may name the tables before it. */
-    static boolean seesLeft(Relation right) {
-        return (right instanceof Unnested unnested
-                        && Operands.anyMatch(
-                                unnested.source(),
-                                each -> each instanceof Expression.PathExpression
-                                        || each instanceof Expression.ScalarSubquery))
+    /** Whether the right side of a join may name the tables before it, as far as its text shows. */
+    static boolean maySeeLeft(Relation right) {
+        return (right instanceof Unnested unnested && hasNames(unnested.source()))
                 || (right instanceof Derived derived && derived.lateral())
-                || (right instanceof TableFunction function
-                        && Operands.anyMatch(function.call(), each -> each instanceof Expression.PathExpression));
+                || (right instanceof TableFunction function && hasNames(function.call()));
+    }
+
+    private static boolean hasNames(Expression expression) {
+        return Operands.anyMatch(
+                expression,
+                each -> each instanceof Expression.PathExpression || each instanceof Expression.ScalarSubquery);
     }
 
     /** {@code a, b JOIN LATERAL c} as {@code (a, b) JOIN LATERAL c}, so that c is beside all tables that it sees. */
@@ -85,8 +96,8 @@ final class LateralBinder {
 
     private static boolean hasLateral(Relation relation) {
         return relation instanceof Join join
-                ? keepsOnlyLeft(join) && (seesLeft(join.right()) || hasLateral(join.left()))
-                : seesLeft(relation);
+                ? keepsOnlyLeft(join) && (maySeeLeft(join.right()) || hasLateral(join.left()))
+                : maySeeLeft(relation);
     }
 
     private static boolean keepsOnlyLeft(Join join) {
@@ -110,7 +121,8 @@ final class LateralBinder {
         return new RangeBinder(scope, expressions).orVariable(relation, relations.commonTables());
     }
 
-    Supplier<BoundRelation> join(Join join, Supplier<BoundRelation> left) {
+    /** @param call the right side, if that is a function */
+    Supplier<BoundRelation> join(Join join, @Nullable BoundCall call, Supplier<BoundRelation> left) {
         if (!keepsOnlyLeft(join)) {
             throw BindingRefusals.invalid(
                     join.right() instanceof Unnested
@@ -135,10 +147,10 @@ final class LateralBinder {
                         join.position());
             }
             return path(unnested, left, isOuter);
-        } else if (join.right() instanceof TableFunction function) {
+        } else if (call != null) {
             return on.isEmpty()
-                    ? function(function, left, isOuter)
-                    : subquery(name(function), where(function, on), left, isOuter);
+                    ? function(call, left, isOuter)
+                    : subquery(name(call.written()), where(call.written(), on), left, isOuter);
         }
         Derived derived = (Derived) join.right();
         return subquery(derived.alias().orElse(unnamed(derived.position())), where(derived, on), left, isOuter);
@@ -192,8 +204,15 @@ final class LateralBinder {
                         function.call().name().text().toLowerCase(Locale.ROOT), false, function.position()));
     }
 
-    Supplier<BoundRelation> function(TableFunction function, Supplier<BoundRelation> left, boolean isOuter) {
-        ElementSource source = elements(function.call());
+    BoundCall bind(TableFunction function) {
+        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
+        ElementSource source = scope.owners(owners, () -> elements(function.call()));
+        return new BoundCall(function, source, owners.contains(RelationScope.Owner.THIS));
+    }
+
+    Supplier<BoundRelation> function(BoundCall call, Supplier<BoundRelation> left, boolean isOuter) {
+        TableFunction function = call.written();
+        ElementSource source = call.source();
         String name = name(function).text();
         List<ColumnDescription> columns = new ArrayList<>();
         List<Scalar> outputs = new ArrayList<>();

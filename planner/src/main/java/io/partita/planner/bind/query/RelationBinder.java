@@ -34,9 +34,6 @@ public final class RelationBinder {
     /** A bound query takes about as much heap as so many expressions. */
     private static final int QUERY_PARTS = 32;
 
-    /** A guess of how many rows a stage returns. It is low, so that joins look up their partners. */
-    static final double STAGE_ROWS = 10;
-
     private final Binding binding;
     private final CommonTables commonTables = new CommonTables(this);
     private @Nullable PathExpression correlation;
@@ -178,7 +175,7 @@ public final class RelationBinder {
                     "the statement reads " + rows.name() + ", which returns no rows; add RETURNING", effect.position());
         }
         return new BoundRelation.Query(
-                new BoundRelation.Planned(rows, rows.columns().size(), STAGE_ROWS), rows.columns());
+                new BoundRelation.Planned(rows, rows.columns().size()), rows.columns());
     }
 
     /** Rows that read the query around them are no constants, so each becomes a SELECT. */

@@ -5,7 +5,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.function.GeneratedSeries;
 
 /**
- * The items of a query or range if there are no statistics.
+ * What the planner expects where no statistics tell. The items of a query or range follow three rules:
  *
  * <ul>
  *   <li>A table or index of n items whose item collections were not probed has √n of them with √n items each, and at least {@value #SMALLEST_COLLECTION}.
@@ -20,6 +20,14 @@ public final class Guesses {
     /** The share of the rows that pass a condition on groups, or on several tables. */
     public static final double QUALIFYING_SHARE = 0.25;
 
+    /** The number of the steps of a recursion, and the rows that each of them reads of the step before. */
+    public static final double RECURSION = 10;
+
+    /** The rows that a stage returns. They are few, so that joins look up their partners. */
+    public static final double STAGE_ROWS = 10;
+
+    public static final double CHANGE_RECORDS = 10_000;
+    public static final double CATALOG_ROWS = 100;
     public static final int WIDE_RANGE = 3;
     public static final int BOUNDED_KEY = 100;
     private static final int SMALLEST_COLLECTION = 10;

@@ -3,6 +3,7 @@ package io.partita.planner.model.plan;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.system.CatalogView;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
@@ -74,26 +75,48 @@ public sealed interface RowNode {
         }
     }
 
+    /** Tuples whose number nothing tells before they are read. */
+    sealed interface Uncounted extends RowNode {
+        /** How many are expected. */
+        double rows();
+    }
+
     /** A tuple for each record of a stream. */
-    record Changes(ChangeSource source) implements RowNode {}
+    record Changes(ChangeSource source) implements Uncounted {
+        @Override
+        public double rows() {
+            return Guesses.CHANGE_RECORDS;
+        }
+    }
 
     /**
      * A tuple for each table or column that the user may see.
      *
      * @param table a constant scalar that names the only table of interest, or null
      */
-    record Catalog(CatalogView view, @Nullable Scalar table) implements RowNode {}
+    record Catalog(CatalogView view, @Nullable Scalar table) implements Uncounted {
+        @Override
+        public double rows() {
+            return Guesses.CATALOG_ROWS;
+        }
+    }
 
     /** The rows that a {@link Plan.Stage} has returned. */
-    record StageRows(int number, String name, List<ColumnDescription> columns) implements RowNode {}
+    record StageRows(int number, String name, List<ColumnDescription> columns) implements Uncounted {
+        @Override
+        public double rows() {
+            return Guesses.STAGE_ROWS;
+        }
+    }
 
     /**
      * The tuples of a common table, which is computed once as far as they are asked for. Within the step of a
      * {@link Recursion} they are those that the step before has found.
      *
      * @param number of the {@link Subquery} that computes it
+     * @param rows how many are expected
      */
-    record CommonUse(int number, String name, List<String> columns) implements RowNode {
+    record CommonUse(int number, String name, List<String> columns, double rows) implements RowNode {
         public CommonUse {
             columns = List.copyOf(columns);
         }
@@ -104,8 +127,9 @@ public sealed interface RowNode {
      *
      * @param latest by which the step reads them
      * @param all whether a tuple counts that was found before
+     * @param steps how many are expected
      */
-    record Recursion(CommonUse latest, boolean all, RowNode seed, RowNode step) implements RowNode {}
+    record Recursion(CommonUse latest, boolean all, RowNode seed, RowNode step, double steps) implements RowNode {}
 
     /** For each row a tuple of these outputs. */
     record Compute(RowNode input, List<Scalar> outputs) implements RowNode {
@@ -118,10 +142,11 @@ public sealed interface RowNode {
      * The rows for which the predicate is true.
      *
      * @param ends whether it is true of no row after the first one that fails it
+     * @param share of the rows that is expected to pass
      */
-    record Qualify(RowNode input, Scalar predicate, boolean ends) implements RowNode {
+    record Qualify(RowNode input, Scalar predicate, boolean ends, double share) implements RowNode {
         public Qualify(RowNode input, Scalar predicate) {
-            this(input, predicate, false);
+            this(input, predicate, false, 1);
         }
     }
 
@@ -132,7 +157,7 @@ public sealed interface RowNode {
      * @param leftWidth columns of the left tuples
      * @param rightWidth columns of the right tuples
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
-     * @param partners how many right rows are expected to have the keys of a left one
+     * @param share how many tuples are expected for each left one
      */
     record HashJoin(
             JoinKind kind,
@@ -142,7 +167,7 @@ public sealed interface RowNode {
             int rightWidth,
             List<JoinKey> keys,
             @Nullable Scalar condition,
-            double partners)
+            double share)
             implements RowNode {
         public HashJoin(
                 JoinKind kind,
@@ -174,6 +199,7 @@ public sealed interface RowNode {
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
      * @param keepsOrder whether the rows must come in the order of the left ones
      * @param hasBounds whether some of the values are bounds. Their ranges may overlap, so a batch has one key
+     * @param share how many tuples are expected for each left one
      */
     record LookupJoin(
             JoinKind kind,
@@ -185,7 +211,8 @@ public sealed interface RowNode {
             List<JoinKey> keys,
             @Nullable Scalar condition,
             boolean keepsOrder,
-            boolean hasBounds)
+            boolean hasBounds,
+            double share)
             implements RowNode {
         public LookupJoin {
             lookups = List.copyOf(lookups);
@@ -289,8 +316,9 @@ public sealed interface RowNode {
      *
      * @param width columns of the input's tuples
      * @param outer whether a row without elements is kept, with NULL
+     * @param share how many tuples are expected for each row
      */
-    record Unnest(RowNode input, int width, Scalar collection, boolean outer) implements RowNode {}
+    record Unnest(RowNode input, int width, Scalar collection, boolean outer, double share) implements RowNode {}
 
     /**
      * The rows of a query whose scalars have subqueries that are executed for each row; at the top of a plan.
@@ -312,8 +340,9 @@ public sealed interface RowNode {
      *
      * @param keys over an item
      * @param values that they are equal to, of each {@link Scalar.Outer} alone
+     * @param share of the items that is expected to have these values
      */
-    record Held(RowNode input, List<Scalar> keys, List<Scalar> values) implements RowNode {
+    record Held(RowNode input, List<Scalar> keys, List<Scalar> values, double share) implements RowNode {
         public Held {
             keys = List.copyOf(keys);
             values = List.copyOf(values);

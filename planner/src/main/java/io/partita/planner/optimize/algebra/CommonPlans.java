@@ -5,6 +5,7 @@ import io.partita.planner.bind.bound.CommonIdentity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.conversion.RelationConversion.Converted;
 import io.partita.planner.optimize.algebra.node.PlannedRel;
@@ -22,19 +23,15 @@ import org.jspecify.annotations.Nullable;
  * reach its tables, or computed once for all its uses.
  */
 final class CommonPlans {
-    /** The rows that a step of a recursion is assumed to find, and the number of its steps. */
-    private static final double STEP_ROWS = 10;
 
     private final RelationPlanner planner;
     private final Set<CommonIdentity> chosen;
-    private final Map<CommonIdentity, SharedTable> shared = new HashMap<>();
+    private final Map<CommonIdentity, RowNode.CommonUse> shared = new HashMap<>();
     private final Map<CommonIdentity, RowNode.CommonUse> latest = new HashMap<>();
     private final Map<CommonIdentity, Integer> uses = new LinkedHashMap<>();
     private final Set<CommonIdentity> random = new HashSet<>();
     private int randomValues;
     private int latestUses;
-
-    private record SharedTable(RowNode.CommonUse node, double rows) {}
 
     /** @param chosen the tables to compute once, beside those that have to be */
     CommonPlans(RelationPlanner planner, Set<CommonIdentity> chosen) {
@@ -58,17 +55,18 @@ final class CommonPlans {
             }
             return rows;
         }
-        SharedTable planned = shared.get(table);
+        RowNode.CommonUse planned = shared.get(table);
         if (planned == null) {
             planned = plan(common);
             shared.put(table, planned);
         }
-        return new PlannedRel(planner.relations(), planned.node(), common.width(), planned.rows());
+        return new PlannedRel(planner.relations(), planned, common.width(), planned.rows());
     }
 
     RelNode use(BoundRelation.Latest rows) {
         latestUses++;
-        return new PlannedRel(planner.relations(), latest.get(rows.table()), rows.width(), STEP_ROWS);
+        RowNode.CommonUse node = latest.get(rows.table());
+        return new PlannedRel(planner.relations(), node, rows.width(), node.rows());
     }
 
     /** A recursion that reads the outer row runs again for each such row. */
@@ -80,35 +78,35 @@ final class CommonPlans {
         return new PlannedRel(planner.relations(), rows.node(), recursive.width(), rows.rows());
     }
 
-    private SharedTable plan(BoundRelation.CommonUse common) {
+    private RowNode.CommonUse plan(BoundRelation.CommonUse common) {
         int latestBefore = latestUses;
-        RowNode.CommonUse node =
-                new RowNode.CommonUse(planner.nextNumber(), common.table().name(), common.columns());
+        int number = planner.nextNumber();
         Converted rows = common.query() instanceof BoundRelation.Recursive recursive
                 ? recursion(recursive, null)
                 : planner.convert(common.query(), null, false);
         if (latestUses > latestBefore) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "\"" + node.name() + "\" is computed once, so it cannot read the recursive common table around it");
+                    "\"" + common.table().name()
+                            + "\" is computed once, so it cannot read the recursive common table around it");
         }
-        planner.add(
-                new RowNode.Subquery(node.number(), SubqueryFunction.Form.TABLE, List.of(), rows.node()), rows.units());
-        return new SharedTable(node, rows.rows());
+        planner.add(new RowNode.Subquery(number, SubqueryFunction.Form.TABLE, List.of(), rows.node()), rows.units());
+        return new RowNode.CommonUse(number, common.table().name(), common.columns(), rows.rows());
     }
 
     private Converted recursion(BoundRelation.Recursive recursive, @Nullable OuterQuery outer) {
         RowNode.CommonUse node = new RowNode.CommonUse(
                 planner.nextNumber(),
                 recursive.latest().table().name(),
-                recursive.latest().columns());
+                recursive.latest().columns(),
+                Guesses.RECURSION);
         latest.put(recursive.latest().table(), node);
         Converted seed = planner.convert(recursive.seed(), outer, false);
         Converted step = planner.convert(recursive.step(), outer, true);
         latestUses--;
         return new Converted(
-                new RowNode.Recursion(node, recursive.all(), seed.node(), step.node()),
-                seed.rows() + STEP_ROWS * step.rows(),
+                new RowNode.Recursion(node, recursive.all(), seed.node(), step.node(), Guesses.RECURSION),
+                seed.rows() + Guesses.RECURSION * step.rows(),
                 seed.units() + step.units());
     }
 

@@ -67,7 +67,8 @@ final class RelationTree {
         } else if (relation instanceof BoundRelation.Constants constants) {
             return constants(constants);
         } else if (relation instanceof BoundRelation.Planned planned) {
-            return new PlannedRel(cluster, planned.node(), planned.width(), planned.rows());
+            return new PlannedRel(
+                    cluster, planned.node(), planned.width(), planned.node().rows());
         } else if (relation instanceof BoundRelation.CommonUse common) {
             return planner.commonPlans().use(common);
         } else if (relation instanceof BoundRelation.Recursive recursive) {

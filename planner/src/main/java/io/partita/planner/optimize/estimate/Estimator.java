@@ -150,7 +150,8 @@ public final class Estimator implements KnownValues {
     /** How many different values some expressions have in the rows of a conjunction; empty if no sample tells. It asks for no sample. */
     public Optional<Double> distinct(SqlTable table, List<Scalar> conjuncts, List<Scalar> expressions) {
         return Optional.ofNullable(sampled.get(table.name()))
-                .flatMap(sample -> sample.distinct(Set.copyOf(conjuncts), expressions));
+                .flatMap(sample -> sample.distinct(Set.copyOf(conjuncts), expressions)
+                        .map(values -> Math.min(values, Math.max(1, sample.rows(Set.copyOf(conjuncts))))));
     }
 
     /** The same for each of these rows, or a guess. */

@@ -6,8 +6,6 @@ import io.partita.planner.execute.query.operator.subqueries.ExecutedSubqueries;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
-import io.partita.planner.model.path.Estimate;
-import io.partita.planner.model.path.Guesses;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
@@ -16,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a tree of row nodes as its execution would: the number of wanted rows goes down, and rows and costs come up. It adds bounds to what the planner expects. */
+/** Follows a tree of row nodes as its execution would: the number of wanted rows goes down, and rows and costs come up. It guesses nothing itself, and adds bounds to what the planner expects. */
 final class RowForecast {
-    private static final Amount SOME = Amount.guess(Estimate.SPREAD_VALUES);
-    private static final Amount QUALIFYING = Amount.share(Guesses.QUALIFYING_SHARE);
 
     private final AccessForecast accesses;
     private final GivenValues values;
@@ -72,21 +68,19 @@ final class RowForecast {
                                             ((Scalar.Call) qualify.predicate())
                                                     .operands()
                                                     .get(1),
-                                            SOME)
+                                            Amount.ALL)
                                     .orLess())
-                    : multiplied(qualify.input(), QUALIFYING, wanted);
+                    : multiplied(qualify.input(), Amount.share(qualify.share()), wanted);
         } else if (node instanceof RowNode.Distinct distinct) {
             return multiplied(distinct.input(), Amount.share(distinct.share()), wanted);
         } else if (node instanceof RowNode.Unnest unnest) {
-            return multiplied(unnest.input(), Amount.guess(Guesses.elements(unnest.collection())), wanted);
+            return multiplied(unnest.input(), Amount.guess(unnest.share()), wanted);
         } else if (node instanceof RowNode.OnlyIf onlyIf) {
             return of(onlyIf.input(), wanted.times(values.truth(onlyIf.conditions())));
         } else if (node instanceof RowNode.Constants constants) {
             return Flow.of(Amount.of(constants.rows().size()));
-        } else if (node instanceof RowNode.Changes
-                || node instanceof RowNode.Catalog
-                || node instanceof RowNode.StageRows) {
-            return Flow.of(SOME);
+        } else if (node instanceof RowNode.Uncounted uncounted) {
+            return Flow.of(Amount.guess(uncounted.rows()));
         }
         return combined(node, wanted);
     }
@@ -108,12 +102,12 @@ final class RowForecast {
             return keepsAll ? all : all.keeping(all.rows().orLess());
         } else if (node instanceof RowNode.Recursion recursion) {
             return of(recursion.seed(), wanted.orMore())
-                    .plus(ofOuterRow(recursion.step(), Amount.ALL).times(SOME));
+                    .plus(ofOuterRow(recursion.step(), Amount.ALL).times(Amount.guess(recursion.steps())));
         } else if (node instanceof RowNode.Held held) {
             Flow all = of(held.input(), Amount.ALL).kept();
-            return held.keys().isEmpty() ? all : all.keeping(all.rows().times(Amount.share(1 / Guesses.ROWS_OF_GROUP)));
+            return held.keys().isEmpty() ? all : all.keeping(all.rows().times(Amount.share(held.share())));
         } else if (node instanceof RowNode.CommonUse use) {
-            return common(use.number(), wanted);
+            return common(use, wanted);
         } else if (node instanceof RowNode.WithSubqueries with) {
             return withSubqueries(with, wanted);
         }
@@ -151,8 +145,8 @@ final class RowForecast {
         boolean isUnique = join.keys().stream().anyMatch(key -> key.right().equals(right.key()));
         Amount partners = join.keys().isEmpty()
                 ? right.rows()
-                : new Amount(0, join.partners(), isUnique ? 1 : right.rows().most());
-        Amount yield = yieldOf(join.kind(), partners, join.condition());
+                : new Amount(0, join.share(), isUnique ? 1 : right.rows().most());
+        Amount yield = yieldOf(join.kind(), partners, join.condition(), join.share());
         boolean needsRight = join.kind() == JoinKind.INNER || join.kind() == JoinKind.SEMI;
         Flow left = of(
                 join.left(),
@@ -165,7 +159,7 @@ final class RowForecast {
     /** A batch looks up each of its keys once, so rows that share a key may cost nearly nothing. */
     private Flow joined(RowNode.LookupJoin join, Amount wanted) {
         Flow ofKey = ofOuterRow(join.right(), Amount.ALL);
-        Amount yield = yieldOf(join.kind(), ofKey.rows().orLess(), join.condition());
+        Amount yield = yieldOf(join.kind(), ofKey.rows().orLess(), join.condition(), join.share());
         Flow left = of(join.left(), wanted.per(yield));
         boolean areDistinct = !join.hasBounds()
                 && join.lookups().size() == 1
@@ -177,11 +171,11 @@ final class RowForecast {
     }
 
     /** The rows that a join makes of one left row. */
-    private static Amount yieldOf(JoinKind kind, Amount candidates, @Nullable Scalar condition) {
+    private static Amount yieldOf(JoinKind kind, Amount candidates, @Nullable Scalar condition, double share) {
         Amount partners = condition == null ? candidates : candidates.orLess();
         return switch (kind) {
-            case SEMI -> partners.atMost(Amount.ONE);
-            case ANTI -> QUALIFYING;
+            case SEMI -> partners.atMost(new Amount(1, share, 1));
+            case ANTI -> Amount.share(share);
             case LEFT, FULL -> partners.atLeast(Amount.ONE);
             case INNER, RIGHT -> partners;
         };
@@ -195,10 +189,11 @@ final class RowForecast {
     }
 
     /** The first use of a common table pays for it, although a later one may read further. */
-    private Flow common(int number, Amount wanted) {
+    private Flow common(RowNode.CommonUse use, Amount wanted) {
+        int number = use.number();
         RowNode query = unreadTables.remove(number);
         if (query == null) {
-            return Flow.of(rowsOfTables.getOrDefault(number, SOME));
+            return Flow.of(rowsOfTables.getOrDefault(number, Amount.guess(use.rows())));
         }
         Flow flow = of(query, wanted.orMore()).kept();
         rowsOfTables.put(number, flow.rows());

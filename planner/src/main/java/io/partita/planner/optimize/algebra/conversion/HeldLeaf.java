@@ -87,12 +87,13 @@ record HeldLeaf(
      * The rows that the subquery wants.
      *
      * @param read those of the leaf
+     * @param variety how many different values the keys have in them
      */
-    ConvertedRelation.Rows rows(ConvertedRelation.Rows read) {
-        RowNode node = new RowNode.Held(read.node(), keys, values);
+    ConvertedRelation.Rows rows(ConvertedRelation.Rows read, double variety) {
+        RowNode node = new RowNode.Held(read.node(), keys, values, 1 / variety);
         for (Scalar condition : Exclusion.safeFirst(above)) {
             node = new RowNode.Qualify(node, condition);
         }
-        return new ConvertedRelation.Rows(node, fields, read.rows(), read.units());
+        return new ConvertedRelation.Rows(node, fields, Math.max(1, read.rows() / variety), read.units());
     }
 }

@@ -2,9 +2,11 @@ package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.JoinKey;
+import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.Join;
@@ -15,8 +17,12 @@ import org.jspecify.annotations.Nullable;
  * The columns that a join compares, and what else it asks of a pair.
  *
  * @param further makes a predicate of the columns of both sides, those of the left one first; or null
+ * @param kept the share of the left rows that a semi-join or an anti-join keeps; null if no sample tells
  */
-record JoinCondition(List<Equality> equalities, @Nullable Function<List<Scalar>, Scalar> further) {
+record JoinCondition(
+        List<Equality> equalities,
+        @Nullable Function<List<Scalar>, Scalar> further,
+        @Nullable Double kept) {
 
     /**
      * Two columns that must be equal, each numbered within its side.
@@ -33,7 +39,11 @@ record JoinCondition(List<Equality> equalities, @Nullable Function<List<Scalar>,
         equalities = List.copyOf(equalities);
     }
 
-    static JoinCondition of(Join join) {
+    JoinCondition(List<Equality> equalities, @Nullable Function<List<Scalar>, Scalar> further) {
+        this(equalities, further, null);
+    }
+
+    static JoinCondition of(Join join, LeafAccess leaves) {
         List<Integer> left = new ArrayList<>();
         List<Integer> right = new ArrayList<>();
         List<Boolean> filterNulls = new ArrayList<>();
@@ -44,7 +54,23 @@ record JoinCondition(List<Equality> equalities, @Nullable Function<List<Scalar>,
             equalities.add(new Equality(left.get(i), right.get(i), !filterNulls.get(i)));
         }
         return new JoinCondition(
-                equalities, rest.isAlwaysTrue() ? null : fields -> RexTranslation.toScalar(rest, fields));
+                equalities,
+                rest.isAlwaysTrue() ? null : fields -> RexTranslation.toScalar(rest, fields),
+                new PartnerShares(leaves).keptBy(join).orElse(null));
+    }
+
+    /**
+     * The rows that a join makes of one left row.
+     *
+     * @param partners of a row that has any
+     */
+    double share(JoinKind kind, double partners) {
+        return switch (kind) {
+            case INNER -> partners;
+            case LEFT, RIGHT, FULL -> Math.max(1, partners);
+            case SEMI -> Math.min(partners, Objects.requireNonNullElse(kept, 1.0));
+            case ANTI -> Objects.requireNonNullElse(kept, 1.0);
+        };
     }
 
     List<JoinKey> keys(List<Scalar> leftFields, List<Scalar> rightFields) {

@@ -85,6 +85,7 @@ final class JoinConversion {
         ConvertedRelation.Rows left = there.tuples();
         int width = left.fields().size();
         int found = sought.fields().size();
+        double share = condition.share(kind, lookup.partners());
         RowNode node = new RowNode.LookupJoin(
                 kind,
                 left.node(),
@@ -95,16 +96,9 @@ final class JoinConversion {
                 condition.keys(left.fields(), ConvertedRelation.columns(found)),
                 further(condition, width + found),
                 keepsOrder,
-                lookup.hasBounds());
-        double rows = Math.max(
-                1,
-                there.rows()
-                        * switch (kind) {
-                            case INNER -> lookup.partners();
-                            case SEMI -> Math.min(1, lookup.partners());
-                            case ANTI -> 1;
-                            case LEFT, RIGHT, FULL -> Math.max(1, lookup.partners());
-                        });
+                lookup.hasBounds(),
+                share);
+        double rows = Math.max(1, there.rows() * share);
         return joined(kind, node, width, found, rows, there.units() + there.rows() * lookup.units());
     }
 
@@ -174,6 +168,10 @@ final class JoinConversion {
         ConvertedRelation.Rows right = other.tuples();
         int leftWidth = left.fields().size();
         int rightWidth = right.fields().size();
+        double guess = kind == JoinKind.SEMI || kind == JoinKind.ANTI
+                ? Math.max(Math.min(1, left.rows()), left.rows() * condition.share(kind, 1))
+                : condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
+        double rows = Objects.requireNonNullElse(expected, guess);
         RowNode node = new RowNode.HashJoin(
                 kind,
                 left.node(),
@@ -182,17 +180,8 @@ final class JoinConversion {
                 rightWidth,
                 condition.keys(left.fields(), right.fields()),
                 further(condition, leftWidth + rightWidth),
-                expected == null ? 1 : expected / Math.max(1, left.rows()));
-        double rows = kind == JoinKind.SEMI || kind == JoinKind.ANTI
-                ? left.rows()
-                : condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
-        return joined(
-                kind,
-                node,
-                leftWidth,
-                rightWidth,
-                Objects.requireNonNullElse(expected, rows),
-                one.units() + other.units());
+                rows / Math.max(1, left.rows()));
+        return joined(kind, node, leftWidth, rightWidth, rows, one.units() + other.units());
     }
 
     private static @Nullable Scalar further(JoinCondition condition, int width) {

@@ -116,7 +116,9 @@ public final class LeafAccess {
         if (isHeld(leaf, choice)) {
             HeldLeaf held = HeldLeaf.of(
                     leaf, conjuncts(leaf), choice.estimate().cardinality().narrowing());
-            return held.rows(read(held.leaf(), choose(held.leaf(), List.of())));
+            return held.rows(
+                    read(held.leaf(), choose(held.leaf(), List.of())),
+                    distinct(held.leaf().items(), held.keys()).orElse(1.0));
         }
         return read(leaf, choice);
     }

@@ -130,7 +130,7 @@ final class OrderedJoins {
         } else if (node instanceof Filter filter) {
             isFiltered = true;
             ConvertedRelation.Rows input = ordered(filter.getInput(), terms);
-            return input == null ? null : RelationConversion.qualified(input, filter);
+            return input == null ? null : conversion.qualified(input, filter);
         } else if (node instanceof UnnestRel unnest && !leaves.estimator().isPlain()) {
             leaves.estimator().noteDeparture();
             isFiltered |= !unnest.isOuter();
@@ -304,14 +304,14 @@ final class OrderedJoins {
                             JoinKind.LEFT,
                             right,
                             conversion.side(join.getLeft()),
-                            JoinCondition.of(join).swapped(offset));
+                            JoinCondition.of(join, leaves).swapped(offset));
             return rows == null ? null : JoinConversion.turned(rows, width(join.getRight()));
         }
         isFiltered |= kind != JoinKind.LEFT;
         ConvertedRelation.Rows left = ordered(join.getLeft(), within(terms, 0, join.getLeft()));
         return left == null
                 ? null
-                : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join));
+                : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join, leaves));
     }
 
     private boolean mayKeepFew(RelNode node) {

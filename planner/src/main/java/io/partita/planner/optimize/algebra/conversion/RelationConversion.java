@@ -132,10 +132,11 @@ public final class RelationConversion {
         ConvertedRelation.Rows input = rows.tuples();
         Scalar collection = RexTranslation.toScalar(unnest.collection(), input.fields());
         int width = input.fields().size();
+        double elements = Guesses.elements(collection);
         return new ConvertedRelation.Rows(
-                new RowNode.Unnest(input.node(), width, collection, unnest.isOuter()),
+                new RowNode.Unnest(input.node(), width, collection, unnest.isOuter(), elements),
                 ConvertedRelation.columns(width + 2),
-                input.rows() * Guesses.elements(collection),
+                input.rows() * elements,
                 input.units());
     }
 
@@ -185,16 +186,17 @@ public final class RelationConversion {
                 .rows();
         return first.node() instanceof RowNode.Window numbered && numbered.isPresorted()
                 ? new ConvertedRelation.Rows(
-                        new RowNode.Qualify(numbered, end, true), first.fields(), first.rows(), first.units())
+                        new RowNode.Qualify(numbered, end, true, 1), first.fields(), first.rows(), first.units())
                 : all;
     }
 
-    static ConvertedRelation.Rows qualified(ConvertedRelation.Rows input, Filter filter) {
+    ConvertedRelation.Rows qualified(ConvertedRelation.Rows input, Filter filter) {
+        double share = new PartnerShares(leaves).keptBy(filter).orElse(Guesses.QUALIFYING_SHARE);
         Scalar predicate = RexTranslation.toScalar(filter.getCondition(), input.fields());
         return new ConvertedRelation.Rows(
-                new RowNode.Qualify(narrowed(input.node(), predicate), predicate),
+                new RowNode.Qualify(narrowed(input.node(), predicate), predicate, false, share),
                 input.fields(),
-                Math.max(1, input.rows() * Guesses.QUALIFYING_SHARE),
+                Math.max(1, input.rows() * share),
                 input.units());
     }
 
@@ -229,7 +231,7 @@ public final class RelationConversion {
             return new JoinOrder(ImpliedValues.among(parts, conjuncts, leaves, this), conjuncts, joins, leaves).best();
         }
         JoinKind kind = JoinKind.valueOf(join.getJoinType().name());
-        return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join));
+        return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join, leaves));
     }
 
     ConvertedRelation side(RelNode node) {

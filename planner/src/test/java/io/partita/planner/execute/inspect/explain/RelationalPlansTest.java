@@ -115,7 +115,8 @@ class RelationalPlansTest {
                 List.of(key(0, 0), key(1, 1)),
                 Scalars.call(ScalarFunctions.GREATER, column(4), Scalars.constant(5)),
                 false,
-                false);
+                false,
+                1);
         assertThat(steps(join, 5))
                 .containsExactly(
                         "LookupJoin INNER on items.p = items#2.p, items.s = items#2.s",
@@ -147,7 +148,8 @@ class RelationalPlansTest {
                 List.of(
                         new RowNode.Compute(window, List.of(column(2), column(3))),
                         new RowNode.Compute(
-                                new RowNode.Unnest(items("b"), 2, column(0), true), List.of(column(2), column(3)))));
+                                new RowNode.Unnest(items("b"), 2, column(0), true, 10),
+                                List.of(column(2), column(3)))));
         assertThat(steps(new RowNode.Distinct(union, 1), 2))
                 .containsExactly(
                         "Distinct",

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The total of EXPLAIN beside what a statement costs, on skewed data. Half of the cities are in one country, and one customer has
@@ -35,6 +36,7 @@ class EstimatesTest {
                 CREATE INDEX ON orders (day)
                 INSERT INTO orders SELECT g, CASE WHEN g % 2 = 0 THEN 1 ELSE g % 500 END, CASE WHEN g % 100 = 0 THEN 'open' ELSE 'done' END, DATE '2025-01-01' + CAST(FLOOR(SQRT(g)) AS INT), g % 97, REPEAT('x', 900) FROM GENERATE_SERIES(1, 4000) g
                 CREATE SEQUENCE numbers
+                CREATE TABLE chosen (id INT PRIMARY KEY)
                 SELECT COUNT(*) FROM orders WHERE customer = 1
                 SELECT COUNT(*) FROM orders WHERE status = 'open'
                 SELECT COUNT(*) FROM orders WHERE day = '2025-01-02'
@@ -88,6 +90,26 @@ class EstimatesTest {
         assertThat(units(accesses.get(1))).isGreaterThanOrEqualTo(172 * 0.5);
         assertThat(client.run("EXPLAIN (FORMAT JSON) " + JOIN).get(0))
                 .containsPattern("\"total\":\\{\"readUnits\":[0-9.]+,\"guesses\":\\[\"readUnits\"]}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EXISTS (SELECT 1 FROM orders o WHERE o.customer = c.id)",
+                "EXISTS (SELECT 1 FROM orders o WHERE o.customer = c.id AND o.status = 'open')",
+                "id IN (SELECT customer FROM orders WHERE total = 3)",
+                "NOT EXISTS (SELECT 1 FROM orders o WHERE o.customer = c.id)",
+                "NOT EXISTS (SELECT 1 FROM orders o WHERE o.customer = c.id AND o.status = 'open')",
+                "NOT EXISTS (SELECT 1 FROM orders o WHERE o.total = c.id)",
+                "NOT EXISTS (SELECT 1 FROM orders o WHERE o.total = c.id AND o.customer <> c.id)",
+                "EXISTS (SELECT 1 FROM orders o WHERE o.total = c.id AND o.customer <> c.id)"
+            })
+    void theSamplesGiveTheRowsOfASemiJoinAndOfAnAntiJoin(String condition) throws SQLException {
+        String rows = "FROM customers c WHERE " + condition;
+        double real = Double.parseDouble(client.run("SELECT COUNT(*) " + rows).get(0));
+        String total = client.explained("total", "INSERT INTO chosen SELECT id " + rows)
+                .get(0);
+        assertThat(units(total.split(", ", -1)[1])).as(total).isBetween(real / 3, real * 3);
     }
 
     @Test

@@ -221,5 +221,26 @@ class PostgresqlTypesTest {
         assertThat(run("SELECT x FROM days, " + function + " ORDER BY x")).isEqualTo(expected);
         assertThat(run("SELECT x FROM days CROSS JOIN " + function + " ORDER BY x"))
                 .isEqualTo(expected);
+        assertThat(run("SELECT x FROM days JOIN " + function + " ON x >= id ORDER BY x"))
+                .isEqualTo(expected);
+        assertThat(run("SELECT x FROM days, days other JOIN "
+                        + function.replaceAll("\\bid\\b(?<!\\.id|MAX\\(id)", "days.id")
+                        + " ON x >= other.id ORDER BY x"))
+                .isEqualTo(expected);
+        assertThat(run("SELECT x FROM days LEFT JOIN " + function + " ON x >= id ORDER BY x"))
+                .isEqualTo(expected.isEmpty() ? "null" : expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", textBlock = """
+            SELECT id, x FROM days RIGHT JOIN generate_series(1, (SELECT MAX(id) + 1 FROM days)) x ON x = id ORDER BY x -> 1, 1, null, 2
+            SELECT id FROM days FULL JOIN generate_series(2, (SELECT MAX(id) + 1 FROM days)) f (id) USING (id) ORDER BY 1 -> 1, 2
+            SELECT id FROM days JOIN generate_series(1, (SELECT 2)) f (id) USING (id) -> 1
+            SELECT one.id FROM days one, days other JOIN generate_series(1, (SELECT 2)) f (id) USING (id) -> 1
+            SELECT (SELECT COUNT(*) FROM days d RIGHT JOIN generate_series(1, days.id + 2) x ON x = d.id) FROM days -> 3
+            SELECT id FROM days WHERE EXISTS (SELECT FROM days d, generate_series(1, days.id) x WHERE x = d.id) -> 1
+            """)
+    void aFunctionThatNamesNoTableBeforeItTakesEveryJoin(String query, String expected) throws SQLException {
+        assertThat(run(query)).isEqualTo(expected);
     }
 }

@@ -70,7 +70,7 @@ class LookupJoinTest {
             keys.add(key(i, i));
         }
         RowNode right = new RowNode.Compute(new RowNode.Access(access), OUTPUTS);
-        return new RowNode.LookupJoin(kind, left, 2, values, right, OUTPUTS.size(), keys, condition, false, false);
+        return new RowNode.LookupJoin(kind, left, 2, values, right, OUTPUTS.size(), keys, condition, false, false, 1);
     }
 
     private static int width(JoinKind kind) {

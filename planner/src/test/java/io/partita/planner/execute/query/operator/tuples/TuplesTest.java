@@ -65,14 +65,14 @@ class TuplesTest {
                 row(4, List.of()),
                 row(5, "text"),
                 row(6, MISSING));
-        assertThat(run(new RowNode.Unnest(input, 2, column(1), false), 4))
+        assertThat(run(new RowNode.Unnest(input, 2, column(1), false, 1), 4))
                 .extracting(row -> List.of(at(row, 0), at(row, 2), at(row, 3)))
                 .containsExactly(
                         List.of(of(1), of("x"), of(0)),
                         List.of(of(1), of("y"), of(1)),
                         List.of(of(2), of(7), of("name")),
                         List.of(of(3), of("s"), AttributeValue.nullValue()));
-        assertThat(run(new RowNode.Unnest(input, 2, column(1), true), 4))
+        assertThat(run(new RowNode.Unnest(input, 2, column(1), true, 1), 4))
                 .hasSize(7)
                 .contains(values(row(5, "text", null, null)), values(row(6, MISSING, null, null)));
     }
