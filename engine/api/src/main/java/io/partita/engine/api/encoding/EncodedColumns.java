@@ -13,11 +13,13 @@ import java.util.stream.LongStream;
 
 /** Reads attributes of one stored item after another as primitive values, without allocating. For one thread. */
 public final class EncodedColumns {
-    /** A fixed-point number counts units of this decimal place. */
+    /** A fixed-point number counts units of this decimal place, unless a scale is given. */
     public static final int SCALE = 4;
 
     /** Fixed-point numbers are less than this in magnitude, so that the sum of two never overflows. */
     public static final long BOUND = 1_000_000_000_000_000_000L;
+
+    public static final int MOST_DIGITS = 18;
 
     public static final long NOT_FIXED = Long.MIN_VALUE;
 
@@ -36,7 +38,7 @@ public final class EncodedColumns {
             Arrays.stream(Month.values()).mapToInt(Month::minLength).toArray();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long[] POWERS =
-            LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
+            LongStream.iterate(1, power -> 10 * power).limit(MOST_DIGITS + 1).toArray();
 
     private final ItemShape shape;
     private final int[] starts;
@@ -69,25 +71,43 @@ public final class EncodedColumns {
 
     /** Returns a number in fixed point, or {@link #NOT_FIXED} for another type and for a number that does not fit exactly. */
     public long fixedPoint(int place) {
-        int start = starts[place];
-        if (lengths[place] < 3 || bytes[start] != ValueEncoding.NUMBER) {
-            return NOT_FIXED;
-        }
-        long digits = NumberEncoding.shortDigits(bytes, start + 1, start + lengths[place]);
+        return fixedPoint(place, SCALE);
+    }
+
+    /** The same in units of another decimal place. */
+    public long fixedPoint(int place, int scale) {
+        long digits = digits(place);
         return digits == NumberEncoding.NOT_SHORT
                 ? NOT_FIXED
-                : fixedPoint(digits, NumberEncoding.shortScale(bytes, start + 1));
+                : fixedPoint(digits, NumberEncoding.shortScale(bytes, starts[place] + 1), scale);
+    }
+
+    /** The decimal places of a number that may fit a fixed point; 0 for any other value. */
+    public int scale(int place) {
+        return digits(place) == NumberEncoding.NOT_SHORT ? 0 : NumberEncoding.shortScale(bytes, starts[place] + 1);
+    }
+
+    private long digits(int place) {
+        int start = starts[place];
+        return lengths[place] < 3 || bytes[start] != ValueEncoding.NUMBER
+                ? NumberEncoding.NOT_SHORT
+                : NumberEncoding.shortDigits(bytes, start + 1, start + lengths[place]);
     }
 
     /** Converts a decoded value likewise. */
     public static long fixedPoint(AttributeValue value) {
+        return fixedPoint(value, SCALE);
+    }
+
+    public static long fixedPoint(AttributeValue value, int scale) {
         return value instanceof AttributeValue.NumberValue number && Numbers.isShort(number.value())
-                ? fixedPoint(Numbers.digits(number.value()), number.value().scale())
+                ? fixedPoint(Numbers.digits(number.value()), number.value().scale(), scale)
                 : NOT_FIXED;
     }
 
-    private static long fixedPoint(long digits, int scale) {
-        int zeros = SCALE - scale;
+    /** Converts a number from one scale to a greater one. */
+    public static long fixedPoint(long digits, int from, int to) {
+        int zeros = to - from;
         return zeros >= 0 && zeros < POWERS.length && Math.abs(digits) < POWERS[POWERS.length - 1 - zeros]
                 ? digits * POWERS[zeros]
                 : NOT_FIXED;

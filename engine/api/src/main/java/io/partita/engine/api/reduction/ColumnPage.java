@@ -14,6 +14,9 @@ public interface ColumnPage extends Iterator<Item> {
     /** Moves that reader to the item that {@link #hasNext} has found, or returns false. */
     boolean peek();
 
-    /** Takes that item without decoding it. */
-    void skip();
+    /** Takes that item without decoding it, and returns it as it is stored. */
+    Item skip();
+
+    /** What {@link #next} would have returned for a skipped item. */
+    Item projected(Item stored);
 }

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.query.reduction;
 
 import io.partita.engine.api.encoding.EncodedColumns;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
@@ -8,10 +9,14 @@ import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.engine.api.reduction.ColumnTest;
 import io.partita.engine.api.reduction.ColumnTest.Verdict;
 import io.partita.engine.api.reduction.ColumnTests;
+import io.partita.planner.execute.query.batch.BatchExpressions;
+import io.partita.planner.execute.query.batch.BatchSummary;
+import io.partita.planner.execute.query.batch.ItemBatch;
+import io.partita.planner.execute.query.batch.NumberSieve;
+import io.partita.planner.execute.query.batch.NumberVector;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
-import io.partita.planner.execute.query.operator.grouping.PrimitiveGroups;
 import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.operator.tuples.Columns;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
@@ -27,12 +32,12 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -40,7 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +64,8 @@ final class PageRun {
     /** After so many items, it pays to work on the stored bytes of a page. */
     private static final int LONG_PAGE = 128;
 
-    private static final int PRIMITIVE_BATCH = 1_024;
+    /** A batch also ends after a condition has dropped so many items. */
+    private static final int MOST_DROPPED = 1_024;
 
     private static final SessionOptions UNBOUNDED = SessionOptions.DEFAULT.withMaxIntermediateBytes(Long.MAX_VALUE);
 
@@ -78,22 +84,16 @@ final class PageRun {
     private final Consumer<Row> summary;
     private Runnable ending = () -> {};
     private long rowBytes;
-    private @Nullable ColumnSummary overColumns;
+    /** Makes the part of the summary that takes batches, or returns null. */
+    private Function<BatchExpressions, @Nullable BatchSummary> overBatches = expressions -> null;
 
-    /** The first step and the summary, as far as they work on stored bytes. */
+    /** The first step, as far as it works on stored bytes. */
     private @Nullable ColumnTest firstTest;
 
-    private @Nullable BooleanSupplier primitives;
+    private @Nullable Batches batches;
 
-    /** Whether the first test has passed the item that is decoded next. */
-    private boolean hasPassedFirst;
-
-    /** Prepares the part of a summary that works on stored bytes. */
-    private interface ColumnSummary {
-        /** Returns a step that takes the item at hand or says that it has to be decoded, or null if there is no such step. */
-        @Nullable
-        BooleanSupplier prepare(EncodedColumns stored, ToIntFunction<Scalar> places);
-    }
+    /** A batch, what takes its rows, and those of them that the first test has left open. */
+    private record Batches(ItemBatch batch, BatchSummary summary, BitSet untested) {}
 
     PageRun(PagePlan plan, Arguments arguments) {
         this.steps = plan.steps();
@@ -117,25 +117,14 @@ final class PageRun {
         if (wanted instanceof GroupStates states) {
             PartialGroups groups = new PartialGroups(states.keys(), states.calls(), arguments, memory);
             ending = () -> groups.states().forEach(state -> rows.add(item(state)));
-            overColumns = (stored, places) -> {
-                PrimitiveGroups primitives = groups.overColumns(stored, places);
-                return primitives == null ? null : primitives::add;
-            };
+            overBatches = groups::overBatches;
             return groups::add;
         } else if (wanted instanceof FirstRows first) {
             RowOrder order = new RowOrder(first.terms());
             RowSorter sorter = new RowSorter(order, first.count(), bound);
             ending = () ->
                     Stream.generate(sorter::next).takeWhile(Objects::nonNull).forEach(this::emit);
-            overColumns = (stored, places) -> {
-                int[] keys = first.terms().stream()
-                        .mapToInt(term -> places.applyAsInt(term.value()))
-                        .toArray();
-                return keys.length == 0 || Arrays.stream(keys).anyMatch(place -> place < 0)
-                        ? null
-                        : new SortThreshold(
-                                sorter, stored, keys[0], first.terms().get(0).ascending())::rejects;
-            };
+            overBatches = expressions -> threshold(first.terms(), sorter, expressions);
             return row -> sorter.add(order.keys(row, arguments), row);
         } else if (wanted instanceof DistinctRows) {
             Set<TupleKey> seen = new HashSet<>();
@@ -148,11 +137,29 @@ final class PageRun {
             };
         }
         PartnerKeys partners = ((PagePlan.AllRows) wanted).partners();
-        overColumns = partners == null ? null : partners::excluding;
+        overBatches = partners == null ? overBatches : partners::overBatches;
         return row -> {
             bound.add(row instanceof Tuple ? HeapSize.of(row) : 0);
             emit(row);
         };
+    }
+
+    /** Drops the rows whose first sort key is behind that of the last wanted row. */
+    private static @Nullable BatchSummary threshold(
+            List<RowNode.SortTerm> terms, RowSorter sorter, BatchExpressions expressions) {
+        NumberVector keys =
+                terms.isEmpty() ? null : expressions.numbers(terms.get(0).value());
+        if (keys == null || !terms.stream().map(RowNode.SortTerm::value).allMatch(expressions::covers)) {
+            return null;
+        }
+        boolean ascending = terms.get(0).ascending();
+        return new NumberSieve(List.of(new NumberSieve.Criterion(keys, scale -> {
+            @Nullable AttributeValue[] wanted = sorter.lastWanted();
+            long last = wanted == null || wanted[0] == null
+                    ? NumberVector.OTHER
+                    : EncodedColumns.fixedPoint(wanted[0], scale);
+            return number -> last != NumberVector.OTHER && (ascending ? number > last : number < last);
+        })));
     }
 
     private void emit(Row row) {
@@ -171,8 +178,12 @@ final class PageRun {
             if (round == LONG_PAGE && items instanceof ColumnPage page) {
                 prepare(page);
             }
-            if ((firstTest == null && primitives == null) || !addBatch((ColumnPage) items)) {
-                add(new ItemRow(items.next()));
+            if (batches != null) {
+                addBatch((ColumnPage) items, batches);
+            } else if (firstTest != null) {
+                addTested((ColumnPage) items);
+            } else {
+                add(new ItemRow(items.next()), false);
             }
             if (rowBytes >= MOST_ROW_BYTES
                     || memory.held() >= MOST_HELD_BYTES
@@ -190,58 +201,90 @@ final class PageRun {
             firstTest = !steps.isEmpty() && steps.get(0) instanceof Keeping first
                     ? new EncodedPredicate(new ColumnTests(stored), arguments).test(first.predicate())
                     : null;
-            primitives = overColumns == null ? null : primitives(stored);
+            batches = batches(new ItemBatch(stored));
         }
     }
 
-    /** Returns null unless the steps after the first test only pass attributes on. */
-    private @Nullable BooleanSupplier primitives(EncodedColumns stored) {
-        ToIntFunction<Scalar> places = scalar -> SourceName.strip(scalar) instanceof Scalar.Attribute attribute
-                        && attribute.path().isTopLevel()
-                ? stored.shape().placeOf(attribute.path().attribute())
-                : -1;
+    /** Returns null unless a batch can stand in for all steps after the first test. */
+    private @Nullable Batches batches(ItemBatch batch) {
+        BatchExpressions expressions = new BatchExpressions(batch, arguments);
         for (RowStep step : steps.subList(firstTest == null ? 0 : 1, steps.size())) {
-            int[] passed = step instanceof Computing computing
-                    ? computing.outputs().stream().mapToInt(places).toArray()
-                    : null;
-            if (passed == null || Arrays.stream(passed).anyMatch(place -> place < 0)) {
+            expressions = step instanceof Computing computing ? expressions.computing(computing.outputs()) : null;
+            if (expressions == null) {
                 return null;
             }
-            places = scalar -> SourceName.strip(scalar) instanceof Scalar.Column column ? passed[column.index()] : -1;
         }
-        return Objects.requireNonNull(overColumns).prepare(stored, places);
+        BatchSummary taking = overBatches.apply(expressions);
+        return taking == null ? null : new Batches(batch, taking, new BitSet());
     }
 
-    /** Takes items without decoding them, and returns false if it has stopped before one that has to be decoded. */
-    private boolean addBatch(ColumnPage page) {
-        int taken = 0;
-        int kept = 0;
-        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek(); taken++) {
-            Verdict verdict = firstTest == null ? Verdict.TRUE : firstTest.test();
-            if (verdict == Verdict.TRUE && primitives != null && primitives.getAsBoolean()) {
-                kept++;
-            } else if (verdict != Verdict.FALSE) {
-                hasPassedFirst = firstTest != null && verdict == Verdict.TRUE;
-                break;
+    private Verdict test(ColumnPage page) {
+        return !page.peek() ? Verdict.DECODE : firstTest == null ? Verdict.TRUE : firstTest.test();
+    }
+
+    /** Adds one item, because its row may be far larger than it is. */
+    private void addTested(ColumnPage page) {
+        for (int dropped = 0; dropped < MOST_DROPPED && page.hasNext(); dropped++) {
+            Verdict verdict = test(page);
+            if (verdict != Verdict.FALSE) {
+                add(new ItemRow(page.next()), verdict == Verdict.TRUE);
+                return;
             }
             page.skip();
+            counts[0]++;
         }
-        counts[0] += taken;
-        for (int i = 1; i < counts.length; i++) {
-            counts[i] += kept;
-        }
-        return taken == PRIMITIVE_BATCH || !page.hasNext();
     }
 
-    private void add(Row item) {
+    private void addBatch(ColumnPage page, Batches work) {
+        fill(page, work);
+        ItemBatch batch = work.batch();
+        batch.evaluate();
+        work.summary().begin();
+        int taken = 0;
+        for (int row = 0; row < batch.size(); row++) {
+            if (batch.isDecided(row) && work.summary().takes(row)) {
+                taken++;
+            } else {
+                add(
+                        new ItemRow(page.projected(batch.item(row))),
+                        firstTest != null && !work.untested().get(row));
+            }
+        }
+        work.summary().end();
+        for (int i = 0; i < counts.length; i++) {
+            counts[i] += taken;
+        }
+    }
+
+    /** The test comes before the batch, so that no further column of a dropped item is read. */
+    private void fill(ColumnPage page, Batches work) {
+        ItemBatch batch = work.batch();
+        batch.clear();
+        work.untested().clear();
+        int dropped = 0;
+        while (dropped < MOST_DROPPED && !batch.isFull() && page.hasNext()) {
+            Verdict verdict = test(page);
+            Item stored = page.skip();
+            if (verdict == Verdict.FALSE) {
+                dropped++;
+            } else if (verdict == Verdict.TRUE) {
+                batch.add(stored);
+            } else {
+                work.untested().set(batch.size());
+                batch.addUndecided(stored);
+            }
+        }
+        counts[0] += dropped;
+    }
+
+    /** @param hasPassedFirst whether the first test has found the predicate of the first step true */
+    private void add(Row item, boolean hasPassedFirst) {
         Row row = item;
         counts[0]++;
         for (int i = 0; i < columns.length; i++) {
             if (columns[i] != null) {
                 row = columns[i].of(row);
-            } else if (hasPassedFirst) {
-                hasPassedFirst = false;
-            } else if (!predicates[i].isTrue(row, arguments)) {
+            } else if ((i > 0 || !hasPassedFirst) && !predicates[i].isTrue(row, arguments)) {
                 return;
             }
             counts[i + 1]++;

@@ -17,6 +17,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,16 @@ final class PageRunTest {
         }
 
         @Override
-        public void skip() {
+        public Item skip() {
+            Item stored = item();
             taken++;
+            return stored;
+        }
+
+        @Override
+        public Item projected(Item stored) {
+            decoded++;
+            return stored.select(columns.shape());
         }
 
         @Override
@@ -64,10 +73,7 @@ final class PageRunTest {
 
         @Override
         public Item next() {
-            Item item = item().select(columns.shape());
-            taken++;
-            decoded++;
-            return item;
+            return projected(skip());
         }
     }
 
@@ -89,6 +95,24 @@ final class PageRunTest {
         assertThat(result.counts()).containsExactly((long) ITEMS, (long) ITEMS);
         assertThat(result.rows()).hasSize(10).extracting(row -> row.get("1")).containsOnly(AttributeValue.of(400));
         assertThat(page.decoded).isEqualTo(127 + 10);
+    }
+
+    @Test
+    void arithmeticDecodesNoFurtherItem() {
+        Scalar amount = new Scalar.Attribute(Path.of("amount"));
+        Scalar tax = new Scalar.Constant(AttributeValue.of(new BigDecimal("1.19")));
+        Scalar gross = ScalarFunctions.TIMES.of(ScalarFunctions.PLUS.of(amount, amount), tax);
+        PagePlan plan = new PagePlan(
+                List.of(),
+                new PagePlan.GroupStates(
+                        List.of(tax),
+                        List.of(new AggregateCall(AggregateFunction.SUM, List.of(gross), false, null, List.of()))));
+        CountingPage page = new CountingPage(position -> 5);
+
+        PageResult result = new PageRun(plan, Arguments.NONE).run(page, () -> true);
+
+        assertThat(result.rows()).extracting(row -> row.get("1")).containsExactly(AttributeValue.of(23_800));
+        assertThat(page.decoded).isEqualTo(127 + 1);
     }
 
     @Test

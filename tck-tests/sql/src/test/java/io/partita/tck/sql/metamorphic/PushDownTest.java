@@ -36,6 +36,8 @@ class PushDownTest {
             "SELECT shop % 2, day % 3, GROUPING(shop % 2), SUM(amount) FILTER (WHERE id > 99) FROM $sales GROUP BY CUBE (shop % 2, day % 3) ORDER BY 1, 2, 3, 4",
             "SELECT shop, COUNT(*) FROM $sales WHERE id + 1 < 0 GROUP BY ROLLUP (shop)",
             "SELECT id, amount FROM $sales WHERE id % 3 = 1 ORDER BY amount DESC, id LIMIT 20 OFFSET 5",
+            "SELECT shop, SUM(amount * (1 - day * 0.01)), AVG(id + shop), MIN(-amount), COUNT(amount - shop) FROM $sales GROUP BY shop ORDER BY 1",
+            "SELECT id FROM $sales ORDER BY amount * day DESC NULLS LAST, id LIMIT 7",
             "SELECT DISTINCT shop, RIGHT(note, 1) FROM $sales ORDER BY 1, 2",
             "SELECT COUNT(*), MAX(amount), AVG(shop) FROM $sales WHERE day = 7 AND id % 2 = 1",
             "SELECT city, COUNT(*), SUM(amount), COUNT(DISTINCT day) FROM $sales JOIN $shops ON shops.id = shop GROUP BY city ORDER BY 1",

@@ -105,9 +105,7 @@ final class PageEvaluation implements ColumnPage {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        Item item = projection.apply(Objects.requireNonNull(found));
-        found = null;
-        return item;
+        return projected(skip());
     }
 
     @Override
@@ -123,8 +121,15 @@ final class PageEvaluation implements ColumnPage {
     }
 
     @Override
-    public void skip() {
+    public Item skip() {
+        Item stored = Objects.requireNonNull(found);
         found = null;
+        return stored;
+    }
+
+    @Override
+    public Item projected(Item stored) {
+        return projection.apply(stored);
     }
 
     private void evaluate(Item entry) {

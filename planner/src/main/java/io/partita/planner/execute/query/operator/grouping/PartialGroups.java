@@ -1,6 +1,7 @@
 package io.partita.planner.execute.query.operator.grouping;
 
-import io.partita.engine.api.encoding.EncodedColumns;
+import io.partita.planner.execute.query.batch.BatchExpressions;
+import io.partita.planner.execute.query.batch.BatchSummary;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -8,7 +9,6 @@ import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ public final class PartialGroups {
     private final GroupTable table;
     private final List<Scalar> keys;
     private final List<AggregateCall> calls;
-    private @Nullable PrimitiveGroups primitives;
+    private @Nullable BatchGroups batches;
 
     /** @param memory counts what the groups hold; the caller ends the part before that is too much */
     public PartialGroups(List<Scalar> keys, List<AggregateCall> calls, Arguments arguments, Execution memory) {
@@ -39,21 +39,21 @@ public final class PartialGroups {
 
     public void add(Row row) {
         Accumulator[] group = table.addInMemory(row);
-        if (primitives != null) {
-            primitives.learn(group);
+        if (batches != null) {
+            batches.learn(group);
         }
     }
 
-    /** Returns what takes rows without decoding them, or null. {@link PrimitiveGroups#of} explains the parameters. */
-    public @Nullable PrimitiveGroups overColumns(EncodedColumns columns, ToIntFunction<Scalar> places) {
-        primitives = PrimitiveGroups.of(keys, calls, columns, places);
-        return primitives;
+    /** Returns what takes rows without decoding them, or null. */
+    public @Nullable BatchSummary overBatches(BatchExpressions expressions) {
+        batches = BatchGroups.of(keys, calls, expressions);
+        return batches;
     }
 
     /** A tuple for each group, in the order of their first rows: its keys, and then the state of each call. */
     public List<Tuple> states() {
-        if (primitives != null) {
-            primitives.flush();
+        if (batches != null) {
+            batches.flush();
         }
         return table.states();
     }

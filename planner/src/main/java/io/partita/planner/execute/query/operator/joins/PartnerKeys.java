@@ -2,14 +2,16 @@ package io.partita.planner.execute.query.operator.joins;
 
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.query.batch.BatchExpressions;
+import io.partita.planner.execute.query.batch.BatchSummary;
+import io.partita.planner.execute.query.batch.NumberSieve;
+import io.partita.planner.execute.query.batch.NumberVector;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.JoinKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,19 +83,18 @@ public final class PartnerKeys {
         return new PartnerKeys(filters);
     }
 
-    /**
-     * Returns a test whether the item at hand certainly has no partner, or null if no column of the key is stored as it is.
-     *
-     * @param places gives the place of a left key among the stored columns, or -1 for any other expression
-     */
-    public @Nullable BooleanSupplier excluding(EncodedColumns stored, ToIntFunction<Scalar> places) {
-        return filters.stream()
-                .filter(filter -> places.applyAsInt(filter.left) >= 0)
-                .<BooleanSupplier>map(filter -> {
-                    int place = places.applyAsInt(filter.left);
-                    return () -> filter.lacks(stored.fixedPoint(place));
-                })
-                .reduce((one, other) -> () -> one.getAsBoolean() || other.getAsBoolean())
-                .orElse(null);
+    /** Returns what drops the rows that certainly have no partner, or null if no column of the key has a vector. */
+    public @Nullable BatchSummary overBatches(BatchExpressions expressions) {
+        List<NumberSieve.Criterion> criteria = new ArrayList<>();
+        for (Filter filter : filters) {
+            NumberVector numbers = expressions.numbers(filter.left);
+            if (numbers != null) {
+                criteria.add(new NumberSieve.Criterion(
+                        numbers,
+                        scale -> number ->
+                                filter.lacks(EncodedColumns.fixedPoint(number, scale, EncodedColumns.SCALE))));
+            }
+        }
+        return criteria.isEmpty() ? null : new NumberSieve(criteria);
     }
 }

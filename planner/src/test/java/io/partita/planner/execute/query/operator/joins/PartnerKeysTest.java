@@ -4,18 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
+import io.partita.planner.execute.query.batch.BatchExpressions;
+import io.partita.planner.execute.query.batch.BatchSummary;
+import io.partita.planner.execute.query.batch.ItemBatch;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKey;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,22 +31,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PartnerKeysTest {
 
     private final EncodedColumns stored = new EncodedColumns(new ItemShape(List.of("good", "note")));
+    private final ItemBatch batch = new ItemBatch(stored);
 
-    private @Nullable BooleanSupplier excluding(Stream<AttributeValue> keys) {
-        Scalar column = new Scalar.Column(0);
+    private @Nullable BatchSummary excluding(Stream<AttributeValue> keys) {
+        Scalar column = new Scalar.Attribute(Path.of("good"));
         return PartnerKeys.of(
                         List.of(new JoinKey(column, column, true)),
                         keys.map(key -> TupleKey.of(new Tuple(key))).toList())
-                .excluding(stored, scalar -> 0);
+                .overBatches(new BatchExpressions(batch, Arguments.NONE));
     }
 
-    private boolean excludes(@Nullable BooleanSupplier test, AttributeValue value) {
+    private boolean excludes(@Nullable BatchSummary test, AttributeValue value) {
         Item item = ItemEncoding.decode(ItemEncoding.encode(
                 new ShapedItem(stored.shape(), new AttributeValue[] {value, AttributeValue.of("a long note")})));
         // The columns learn the layout of an item only after they have met it often.
         assertThat(IntStream.range(0, 200).anyMatch(attempt -> stored.moveTo(item)))
                 .isTrue();
-        return Objects.requireNonNull(test).getAsBoolean();
+        // The first batch may only learn the decimal places of the column.
+        for (int round = 0; round < 2; round++) {
+            batch.clear();
+            batch.add(item);
+        }
+        Objects.requireNonNull(test).begin();
+        return test.takes(0);
     }
 
     @ParameterizedTest
@@ -51,7 +62,7 @@ final class PartnerKeysTest {
         List<AttributeValue> numbers = LongStream.range(0, count + 10_000L)
                 .<AttributeValue>mapToObj(i -> AttributeValue.of(step.multiply(BigDecimal.valueOf(i))))
                 .toList();
-        BooleanSupplier test = excluding(numbers.stream().limit(count));
+        BatchSummary test = excluding(numbers.stream().limit(count));
 
         assertThat(numbers.subList(0, count)).noneMatch(partner -> excludes(test, partner));
         assertThat(numbers.stream()
@@ -63,7 +74,7 @@ final class PartnerKeysTest {
 
     @Test
     void onlyNumbersInFixedPointAreExcluded() {
-        BooleanSupplier test =
+        BatchSummary test =
                 excluding(Stream.of(AttributeValue.of(1), AttributeValue.of("a"), AttributeValue.nullValue()));
 
         assertThat(excludes(test, AttributeValue.of(2))).isTrue();
