@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the tests of numbers, texts and dates on some columns. Each method returns null if it has no test for its operands. */
@@ -19,19 +20,23 @@ public record ColumnTests(EncodedColumns columns) {
     /** Compares an attribute with a number or a text. */
     public @Nullable ColumnTest compare(Path path, Comparator comparator, @Nullable AttributeValue value) {
         int place = placeOf(path);
+        Verdict[] verdicts = verdicts(comparator);
         long number = value == null ? EncodedColumns.NOT_FIXED : EncodedColumns.fixedPoint(value);
         byte[] text = value instanceof AttributeValue.StringValue string ? utf8(string.value()) : null;
         if (place < 0) {
             return null;
         } else if (text != null) {
-            return () -> columns.isText(place) ? verdict(comparator, columns.compareText(place, text)) : Verdict.DECODE;
+            return () -> columns.isText(place)
+                    ? verdicts[1 + Integer.signum(columns.compareText(place, text))]
+                    : Verdict.DECODE;
         }
-        return number == EncodedColumns.NOT_FIXED ? null : () -> order(columns.fixedPoint(place), comparator, number);
+        return number == EncodedColumns.NOT_FIXED ? null : () -> order(columns.fixedPoint(place), verdicts, number);
     }
 
     /** Compares the midnight of a date with a time. */
     public @Nullable ColumnTest compareDate(Path path, Comparator comparator, LocalDateTime time) {
         int place = placeOf(path);
+        Verdict[] verdicts = verdicts(comparator);
         long day = time.getYear() * 10_000L + time.getMonthValue() * 100L + time.getDayOfMonth();
         // Even numbers stand for midnights, and odd ones for all times between them.
         long halves = 2 * day + (time.toLocalTime().equals(LocalTime.MIDNIGHT) ? 0 : 1);
@@ -39,14 +44,15 @@ public record ColumnTests(EncodedColumns columns) {
                 ? null
                 : () -> {
                     long date = columns.date(place);
-                    return order(date == EncodedColumns.NOT_FIXED ? date : 2 * date, comparator, halves);
+                    return order(date == EncodedColumns.NOT_FIXED ? date : 2 * date, verdicts, halves);
                 };
     }
 
     public @Nullable ColumnTest compareDates(Path one, Comparator comparator, Path other) {
         int first = placeOf(one);
         int second = placeOf(other);
-        return first < 0 || second < 0 ? null : () -> order(columns.date(first), comparator, columns.date(second));
+        Verdict[] verdicts = verdicts(comparator);
+        return first < 0 || second < 0 ? null : () -> order(columns.date(first), verdicts, columns.date(second));
     }
 
     /** Tests whether a text begins with the first of at least two parts, ends with the last, and has the others between them. */
@@ -69,13 +75,16 @@ public record ColumnTests(EncodedColumns columns) {
         return new String(bytes, StandardCharsets.UTF_8).equals(text) ? bytes : null;
     }
 
-    private static Verdict order(long left, Comparator comparator, long right) {
+    private static Verdict order(long left, Verdict[] verdicts, long right) {
         return left == EncodedColumns.NOT_FIXED || right == EncodedColumns.NOT_FIXED
                 ? Verdict.DECODE
-                : verdict(comparator, Long.compare(left, right));
+                : verdicts[1 + Long.compare(left, right)];
     }
 
-    private static Verdict verdict(Comparator comparator, int order) {
-        return Verdict.of(comparator.holds(order));
+    /** The verdicts for less, equal and greater. */
+    private static Verdict[] verdicts(Comparator comparator) {
+        return IntStream.of(-1, 0, 1)
+                .mapToObj(order -> Verdict.of(comparator.holds(order)))
+                .toArray(Verdict[]::new);
     }
 }
