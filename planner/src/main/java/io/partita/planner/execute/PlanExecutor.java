@@ -724,23 +724,29 @@ public final class PlanExecutor {
      */
     public long count(Plan plan, Arguments arguments, Execution execution) {
         if (!(plan instanceof Plan.Writing writing)) {
-            return count(execute(plan instanceof Plan.Locking locking ? locking.query() : plan, arguments, execution));
+            return count(
+                    execute(plan instanceof Plan.Locking locking ? locking.query() : plan, arguments, execution),
+                    false);
         } else if (writing.write() instanceof WritePlan.Put put && put.update() == null) {
             return put.items().size();
         }
         ReadContext context = context(arguments, execution, true);
         return writing.write() instanceof WritePlan.PutEach each && each.put().update() == null
-                ? count(new Outcome.Rows(allRows(each.query(), context)))
+                ? count(new Outcome.Rows(allRows(each.query(), context)), false)
                 : written(writing.write(), context).items();
     }
 
-    private static long count(Outcome outcome) {
+    /** @param evaluates whether the columns are computed too, which a cursor does only when it is asked for them */
+    private static long count(Outcome outcome, boolean evaluates) {
         if (!(outcome instanceof Outcome.Rows found)) {
             return outcome instanceof Outcome.Count count ? count.items() : 0;
         }
         long rows = 0;
         try (RowCursor cursor = found.cursor()) {
             while (cursor.next()) {
+                for (int column = 0; evaluates && column < cursor.columns().size(); column++) {
+                    cursor.value(column);
+                }
                 rows++;
             }
         }
@@ -754,7 +760,7 @@ public final class PlanExecutor {
                 ? new Outcome.Rows(
                         query(reading, arguments, execution, in -> QueryOpener.open(reading, catalog, in, steps)))
                 : execute(plan, arguments, execution);
-        long rows = count(outcome);
+        long rows = count(outcome, true);
         Duration taken = Duration.between(begin, clock.instant());
         return new Actual(execution.tally(), rows, steps, taken.toNanos() / 1e6);
     }

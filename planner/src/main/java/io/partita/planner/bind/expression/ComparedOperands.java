@@ -68,7 +68,9 @@ public final class ComparedOperands {
             columns.add(cast == null ? column : new ColumnDescription(column.label(), cast, null, null));
             casts.add(cast == null ? null : value -> Conversions.castOf(value, cast));
         }
-        return inOneSpelling(values, new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns));
+        BoundRelation.Query matching =
+                new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns);
+        return expressions.numbers().compared(written, columns, inOneSpelling(values, matching));
     }
 
     private TimeComparison.WithQuery inOneSpelling(List<Scalar> operands, BoundRelation.Query query) {

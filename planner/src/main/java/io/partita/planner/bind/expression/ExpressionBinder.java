@@ -608,6 +608,9 @@ public final class ExpressionBinder {
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
         Scalar.Call converted =
                 new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
+        if (type == SqlType.DOUBLE) {
+            return numbers().cast(types.orIdle(converted), operand);
+        }
         return typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))
                 : typedText(cast.type().name()) == TypedText.UUID

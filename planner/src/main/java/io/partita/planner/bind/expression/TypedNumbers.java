@@ -13,12 +13,16 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses whole, decimal or binary arithmetic by the types of the operands, as PostgreSQL does. Other dialects have only a part of {@link #typed}, on SQL tables. */
 public record TypedNumbers(ExpressionBinder expressions) {
@@ -193,18 +197,58 @@ public record TypedNumbers(ExpressionBinder expressions) {
         if (forms.stream().noneMatch(ValueForm::isFloating)) {
             return operands;
         }
-        ValueForm common = forms.contains(ValueForm.REAL) ? ValueForm.REAL : ValueForm.DOUBLE;
         List<Scalar> compared = new ArrayList<>();
         for (int place = 0; place < operands.size(); place++) {
-            Scalar operand = operands.get(place);
-            FloatConversion conversion = common.equals(ValueForm.DOUBLE) || isOpen(written.get(place))
-                    ? FloatConversion.to(common)
-                    : FloatConversion.BESIDE_REAL;
-            boolean stays = forms.get(place).equals(common)
-                    || (common.equals(ValueForm.DOUBLE) && forms.get(place).type() == SqlType.INTEGER);
-            compared.add(stays ? operand : DialectBinder.folded(conversion.of(operand)));
+            compared.add(
+                    among(forms, forms.get(place), isOpen(written.get(place))).apply(operands.get(place)));
         }
         return compared;
+    }
+
+    /** The same for values and the columns of a subquery. An exact column keeps all its digits, so that a join can still look it up. */
+    TimeComparison.WithQuery compared(
+            List<Expression> written, List<ColumnDescription> columns, TimeComparison.WithQuery sides) {
+        if (!applies()) {
+            return sides;
+        }
+        List<Scalar> values = new ArrayList<>(sides.operands());
+        List<@Nullable UnaryOperator<Scalar>> ofColumns = new ArrayList<>(Collections.nCopies(values.size(), null));
+        for (int place = 0; place < values.size(); place++) {
+            Scalar value = values.get(place);
+            ValueForm own = form(value);
+            ValueForm other = columns.get(place).certainForm();
+            if (own.equals(other)) {
+                continue;
+            } else if (own.equals(ValueForm.REAL) && expressions.keyType(value) != null) {
+                ofColumns.set(place, FloatConversion.BESIDE_REAL::of);
+            } else if (own.equals(ValueForm.REAL)) {
+                values.set(place, FloatConversion.REAL_TO_DOUBLE.of(value));
+            } else if (value.isConstant() && other.isFloating()) {
+                values.set(
+                        place,
+                        among(List.of(other), own, isOpen(written.get(place))).apply(value));
+            } else if (other.equals(ValueForm.REAL)) {
+                ofColumns.set(place, FloatConversion.REAL_TO_DOUBLE::of);
+            }
+        }
+        return new TimeComparison.WithQuery(values, TimeComparison.outputs(sides.relation(), ofColumns));
+    }
+
+    /** The conversion of one of some compared values, of which at least one is a floating-point number. */
+    private static UnaryOperator<Scalar> among(List<ValueForm> forms, ValueForm own, boolean isOpen) {
+        ValueForm common = forms.contains(ValueForm.REAL) ? ValueForm.REAL : ValueForm.DOUBLE;
+        FloatConversion conversion =
+                common.equals(ValueForm.DOUBLE) || isOpen ? FloatConversion.to(common) : FloatConversion.BESIDE_REAL;
+        return fits(own, common) ? UnaryOperator.identity() : value -> DialectBinder.folded(conversion.of(value));
+    }
+
+    private static boolean fits(ValueForm own, ValueForm floating) {
+        return own.equals(floating) || (floating.equals(ValueForm.DOUBLE) && own.type() == SqlType.INTEGER);
+    }
+
+    /** A cast to a floating-point type may give more digits than the shortest decimal, which rows hold. */
+    Scalar cast(Scalar cast, Scalar operand) {
+        return !applies() || fits(form(operand), form(cast)) ? cast : rounded(cast);
     }
 
     /** Gives the constants after IN the type of a REAL before it. PostgreSQL does that only for two or more. */

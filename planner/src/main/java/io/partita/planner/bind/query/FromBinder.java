@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,7 +94,7 @@ final class FromBinder {
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {
-            return join(LateralBinder.leftDeep(join));
+            return join(join, this::source);
         } else if (relation instanceof Relation.TableFunction function) {
             return laterals.function(laterals.bind(function), FromBinder::oneRow, false);
         } else if (relation instanceof Relation.Unnested unnested
@@ -198,11 +199,25 @@ final class FromBinder {
 
     // ---- joins ----
 
-    private Supplier<BoundRelation> join(Join join) {
+    /** @param leftSide binds the left side, perhaps behind tables that it may name */
+    private Supplier<BoundRelation> join(Join join, Function<Relation, Supplier<BoundRelation>> leftSide) {
         int earlier = scope.sources().size();
-        Supplier<BoundRelation> left = source(join.left());
+        return joined(join, earlier, leftSide.apply(join.left()), join.right());
+    }
+
+    /**
+     * Binds {@code a, b JOIN LATERAL c} as {@code (a, b) JOIN LATERAL c}, so that c is beside all tables that it sees. USING still sees only b.
+     *
+     * @param earlier the number of sources before the left side
+     */
+    private Supplier<BoundRelation> joined(Join join, int earlier, Supplier<BoundRelation> left, Relation written) {
+        if (join.kind() == Relation.JoinKind.CROSS
+                && written instanceof Join inner
+                && LateralBinder.hasLateral(inner)) {
+            return join(inner, first -> joined(join, earlier, left, first));
+        }
         int leftSources = scope.sources().size();
-        Relation meant = laterals.orFunction(join.right());
+        Relation meant = laterals.orFunction(written);
         LateralBinder.BoundCall call =
                 meant instanceof Relation.TableFunction function ? laterals.bind(function) : null;
         if (call == null ? LateralBinder.maySeeLeft(meant) : call.seesLeft()) {
@@ -212,7 +227,7 @@ final class FromBinder {
             return joined;
         }
         Supplier<BoundRelation> right =
-                call == null ? source(join.right()) : laterals.function(call, FromBinder::oneRow, false);
+                call == null ? source(written) : laterals.function(call, FromBinder::oneRow, false);
         JoinKind kind = kind(join);
         markOptional(kind, earlier, leftSources);
         Scalar condition = condition(join, kind, earlier, leftSources);

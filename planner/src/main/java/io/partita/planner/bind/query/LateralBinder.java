@@ -72,7 +72,8 @@ final class LateralBinder {
     static boolean maySeeLeft(Relation right) {
         return (right instanceof Unnested unnested && hasNames(unnested.source()))
                 || (right instanceof Derived derived && derived.lateral())
-                || (right instanceof TableFunction function && hasNames(function.call()));
+                || (right instanceof TableFunction function
+                        && (hasNames(function.call()) || Operands.hasSubquery(function.call())));
     }
 
     private static boolean hasNames(Expression expression) {
@@ -81,20 +82,8 @@ final class LateralBinder {
                 each -> each instanceof Expression.PathExpression || each instanceof Expression.ScalarSubquery);
     }
 
-    /** {@code a, b JOIN LATERAL c} as {@code (a, b) JOIN LATERAL c}, so that c is beside all tables that it sees. */
-    static Join leftDeep(Join join) {
-        if (join.kind() != Relation.JoinKind.CROSS || !(join.right() instanceof Join right) || !hasLateral(right)) {
-            return join;
-        }
-        return new Join(
-                right.kind(),
-                new Join(join.kind(), join.left(), right.left(), join.condition(), join.position()),
-                right.right(),
-                right.condition(),
-                join.position());
-    }
-
-    private static boolean hasLateral(Relation relation) {
+    /** Whether a part of some joins may name a table before them, and their rows allow that. */
+    static boolean hasLateral(Relation relation) {
         return relation instanceof Join join
                 ? keepsOnlyLeft(join) && (maySeeLeft(join.right()) || hasLateral(join.left()))
                 : maySeeLeft(relation);

@@ -78,7 +78,7 @@ public record ColumnTests(EncodedColumns columns) {
     private static Verdict order(long left, Verdict[] verdicts, long right) {
         return left == EncodedColumns.NOT_FIXED || right == EncodedColumns.NOT_FIXED
                 ? Verdict.DECODE
-                : verdicts[1 + Long.compare(left, right)];
+                : verdicts[1 + Integer.signum(Long.compare(left, right))];
     }
 
     /** The verdicts for less, equal and greater. */

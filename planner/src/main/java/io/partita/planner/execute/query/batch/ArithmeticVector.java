@@ -2,9 +2,10 @@ package io.partita.planner.execute.query.batch;
 
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.planner.model.expression.ScalarFunctions;
+import java.util.Arrays;
 
 /** The exact sums, differences or products of two vectors. */
-final class ArithmeticVector extends NumberVector {
+final class ArithmeticVector extends ComputedVector {
     private final ScalarFunctions operator;
     private final NumberVector left;
     private final NumberVector right;
@@ -15,16 +16,16 @@ final class ArithmeticVector extends NumberVector {
         this.right = right;
     }
 
-    /** Marks each row as undecided that has no exact result, because its evaluation may warn, fail or round. */
-    void evaluate(int size, boolean[] undecided) {
+    @Override
+    void evaluate(int size) {
         if (operator == ScalarFunctions.TIMES) {
             multiply(size);
         } else {
             add(size, operator == ScalarFunctions.MINUS ? -1 : 1);
         }
-        for (int row = 0; row < size; row++) {
+        if (scale > EncodedColumns.MOST_DIGITS) {
             // The general evaluation knows the least magnitude of a number.
-            undecided[row] |= values[row] == OTHER || scale > EncodedColumns.MOST_DIGITS;
+            Arrays.fill(values, OTHER);
         }
     }
 

@@ -3,22 +3,23 @@ package io.partita.planner.execute.query.batch;
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.type.IntegerRange;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Translates scalars over the items of a batch, or over tuples that are computed of them, into vectors. Equal scalars share one. */
 public final class BatchExpressions {
-    /** Each takes 2 KB for each page that is being read. */
-    private static final int MOST_VECTORS = 256;
 
     private static final Set<ScalarFunctions> OPERATORS =
             Set.of(ScalarFunctions.PLUS, ScalarFunctions.MINUS, ScalarFunctions.TIMES);
@@ -96,24 +97,31 @@ public final class BatchExpressions {
             return batch.column(placeOf(scalar));
         } else if (isConstant(scalar)) {
             return constant(scalar.evaluate(Row.EMPTY, arguments));
-        } else if (!(scalar instanceof Scalar.Call call) || !(call.function() instanceof ScalarFunctions function)) {
-            return null;
-        } else if (function == ScalarFunctions.NEGATE) {
-            return arithmetic(ScalarFunctions.MINUS, ZERO, call.operands().get(0));
-        } else {
-            return OPERATORS.contains(function)
-                    ? arithmetic(
-                            function, call.operands().get(0), call.operands().get(1))
-                    : null;
         }
+        return scalar instanceof Scalar.Call call ? computed(call.function(), call.operands()) : null;
+    }
+
+    private @Nullable NumberVector computed(ScalarFunction function, List<Scalar> operands) {
+        if (function == ScalarFunctions.NEGATE) {
+            return arithmetic(ScalarFunctions.MINUS, ZERO, operands.get(0));
+        } else if (function == DialectFunction.IN_RANGE) {
+            NumberVector whole = numbers(operands.get(0));
+            return whole == null
+                    ? null
+                    : batch.computing(new RangeVector(whole, IntegerRange.valueOf(Conversions.name(operands.get(1)))));
+        }
+        return function instanceof ScalarFunctions operator && OPERATORS.contains(operator)
+                ? arithmetic(operator, operands.get(0), operands.get(1))
+                : null;
     }
 
     private @Nullable NumberVector arithmetic(ScalarFunctions operator, Scalar one, Scalar other) {
         NumberVector left = numbers(one);
-        NumberVector right = left == null ? null : numbers(other);
-        return right == null || batch.computedVectors() >= MOST_VECTORS
-                ? null
-                : batch.computing(new ArithmeticVector(operator, Objects.requireNonNull(left), right));
+        if (left == null) {
+            return null;
+        }
+        NumberVector right = numbers(other);
+        return right == null ? null : batch.computing(new ArithmeticVector(operator, left, right));
     }
 
     private static @Nullable NumberVector constant(@Nullable AttributeValue value) {

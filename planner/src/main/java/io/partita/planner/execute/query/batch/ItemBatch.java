@@ -5,6 +5,7 @@ import io.partita.engine.api.item.Item;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Some stored items in their order, with the vectors that {@link BatchExpressions} has asked for. It is filled again and again, by one thread. */
 public final class ItemBatch {
@@ -13,12 +14,15 @@ public final class ItemBatch {
     /** A page can end only between batches, so a batch of large items is short. */
     private static final int MOST_BYTES = 256 << 10;
 
+    /** Each takes 2 KB for each page that is being read. */
+    private static final int MOST_VECTORS = 256;
+
     private final EncodedColumns stored;
     private final Item[] items = new Item[MOST_ITEMS];
     private final boolean[] undecided = new boolean[MOST_ITEMS];
 
     /** Each one comes after its operands. */
-    private final List<ArithmeticVector> computed = new ArrayList<>();
+    private final List<ComputedVector> computed = new ArrayList<>();
 
     private StoredVector[] columns = {};
     private int[] keyPlaces = {};
@@ -58,13 +62,14 @@ public final class ItemBatch {
         return columns[columns.length - 1];
     }
 
-    NumberVector computing(ArithmeticVector vector) {
+    /** Returns null if the batch has too many vectors. */
+    @Nullable
+    NumberVector computing(ComputedVector vector) {
+        if (computed.size() == MOST_VECTORS) {
+            return null;
+        }
         computed.add(vector);
         return vector;
-    }
-
-    int computedVectors() {
-        return computed.size();
     }
 
     /** Returns the array that gets the {@linkplain EncodedColumns#copyWords words} of some columns, row after row. A batch has one such key. */
@@ -126,8 +131,11 @@ public final class ItemBatch {
 
     /** Computes the vectors of the items that were added. */
     public void evaluate() {
-        for (ArithmeticVector vector : computed) {
-            vector.evaluate(size, undecided);
+        for (ComputedVector vector : computed) {
+            vector.evaluate(size);
+            for (int row = 0; row < size; row++) {
+                undecided[row] |= vector.values[row] == NumberVector.OTHER;
+            }
         }
     }
 

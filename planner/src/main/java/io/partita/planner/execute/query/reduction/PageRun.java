@@ -84,6 +84,10 @@ final class PageRun {
     private final Consumer<Row> summary;
     private Runnable ending = () -> {};
     private long rowBytes;
+
+    /** The rounds and the decoded items since the run has asked whether it may go on. */
+    private int unchecked;
+
     /** Makes the part of the summary that takes batches, or returns null. */
     private Function<BatchExpressions, @Nullable BatchSummary> overBatches = expressions -> null;
 
@@ -185,14 +189,20 @@ final class PageRun {
             } else {
                 add(new ItemRow(items.next()), false);
             }
-            if (rowBytes >= MOST_ROW_BYTES
-                    || memory.held() >= MOST_HELD_BYTES
-                    || (round % ITEMS_BETWEEN_CHECKS == 0 && !mayGoOn.getAsBoolean())) {
+            if (rowBytes >= MOST_ROW_BYTES || memory.held() >= MOST_HELD_BYTES || isStopped(mayGoOn)) {
                 break;
             }
         }
         ending.run();
         return new PageResult(LongStream.of(counts).boxed().toList(), rows);
+    }
+
+    private boolean isStopped(BooleanSupplier mayGoOn) {
+        if (++unchecked < ITEMS_BETWEEN_CHECKS) {
+            return false;
+        }
+        unchecked = 0;
+        return !mayGoOn.getAsBoolean();
     }
 
     private void prepare(ColumnPage page) {
@@ -254,6 +264,7 @@ final class PageRun {
         for (int i = 0; i < counts.length; i++) {
             counts[i] += taken;
         }
+        unchecked += batch.size() - taken;
     }
 
     /** The test comes before the batch, so that no further column of a dropped item is read. */

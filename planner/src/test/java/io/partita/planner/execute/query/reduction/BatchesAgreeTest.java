@@ -13,12 +13,14 @@ import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.IntegerRange;
 import io.partita.tck.fixtures.Seeds;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -129,10 +131,17 @@ final class BatchesAgreeTest {
         }
 
         Scalar expression(List<Scalar> columns, int depth) {
-            return switch (random.nextInt(depth == 0 ? 4 : 8)) {
+            return switch (random.nextInt(depth == 0 ? 4 : 9)) {
                 case 0 ->
                     new Scalar.Constant(AttributeValue.of(new BigDecimal(random.nextInt(4) == 0 ? any(EDGES) : "1.5")));
                 case 1, 2, 3 -> any(columns);
+                case 5 ->
+                    new Scalar.Call(
+                            DialectFunction.IN_RANGE,
+                            List.of(
+                                    expression(columns, depth - 1),
+                                    new Scalar.Constant(AttributeValue.of(
+                                            any(List.of(IntegerRange.values())).name()))));
                 case 4 -> ScalarFunctions.NEGATE.of(expression(columns, depth - 1));
                 default ->
                     any(List.of(ScalarFunctions.PLUS, ScalarFunctions.MINUS, ScalarFunctions.TIMES))

@@ -116,6 +116,17 @@ final class PageRunTest {
     }
 
     @Test
+    void aRunEndsSoonAlthoughEachItemOfItsBatchesIsDecoded() {
+        PagePlan plan = new PagePlan(
+                List.of(), new PagePlan.GroupStates(List.of(new Scalar.Attribute(Path.of("amount"))), List.of()));
+        CountingPage page = new CountingPage(position -> position);
+
+        PageResult result = new PageRun(plan, Arguments.NONE).run(page, () -> page.taken < 200);
+
+        assertThat(result.rows()).hasSize(page.taken).hasSizeLessThan(500);
+    }
+
+    @Test
     void aConditionOnTextDecodesOnlyTheRowsThatItKeeps() {
         Scalar like = ScalarFunctions.LIKE.of(
                 new Scalar.Attribute(Path.of("region")), new Scalar.Constant(AttributeValue.of("r%n 9")));

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.estimates;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -110,6 +111,21 @@ class EstimatesTest {
         String total = client.explained("total", "INSERT INTO chosen SELECT id " + rows)
                 .get(0);
         assertThat(units(total.split(", ", -1)[1])).as(total).isBetween(real / 3, real * 3);
+    }
+
+    @Test
+    void anAnalysisEvaluatesTheSelectList() throws SQLException {
+        String query =
+                "SELECT CASE WHEN id > 0 THEN (SELECT 1 / o.id FROM orders o WHERE o.id = c.id + 1) END FROM customers c WHERE id < 40";
+        String actual = client.run("EXPLAIN ANALYZE " + query).stream()
+                .filter(line -> line.contains("actual: "))
+                .findFirst()
+                .orElseThrow();
+        client.run(query);
+        assertThat(units(actual.substring(actual.indexOf(": ") + 2)))
+                .isEqualTo(client.consumed().readUnits());
+        assertThatThrownBy(() -> client.run("EXPLAIN ANALYZE SELECT 1 / (id - 1) FROM customers WHERE id = 1"))
+                .hasFieldOrPropertyWithValue("SQLState", "22012");
     }
 
     @Test

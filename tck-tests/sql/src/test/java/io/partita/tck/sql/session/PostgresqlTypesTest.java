@@ -211,6 +211,45 @@ class PostgresqlTypesTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            r IN (SELECT f FROM z) -> 3
+            f IN (SELECT r FROM z) -> 3
+            b::float8 IN (SELECT f FROM z) -> 1
+            f IN (SELECT b::float8 FROM z) -> 1
+            r NOT IN (SELECT f FROM z) -> 1, 2
+            (id, r) IN (SELECT id, round(n, 1) FROM z) -> 3
+            id IN (SELECT k FROM keyed WHERE k IN (SELECT f FROM z) OR k IN (SELECT 2::float8)) -> 2
+            EXISTS (SELECT 1 FROM keyed WHERE k IN (SELECT f FROM z WHERE id = 2)) OR id = 1 -> 1
+            4611686018427387905 IN (SELECT f FROM z) -> 1, 2, 3
+            n = ANY (SELECT r FROM z) -> 3
+            r > ALL (SELECT f FROM z WHERE id = 2) -> 1, 2, 3
+            '0.1' IN (SELECT r FROM z) AND 0.1 NOT IN (SELECT r FROM z) -> 1, 2, 3
+            b::float8 = f -> 1
+            n::float8 = f -> 1, 2, 3
+            b::text::float8 = f -> 1
+            4611686018427387904::float8 = b -> 1
+            (SELECT COUNT(*) FROM (SELECT b::float8 FROM z UNION SELECT f FROM z) u) = id + 2 -> 3
+            """)
+    void floatingPointNumbersCompareAlikeInSubqueriesAndAfterCasts(String condition, String expected)
+            throws SQLException {
+        run("""
+                CREATE TABLE z (id INT PRIMARY KEY, b BIGINT, n NUMERIC, f FLOAT8, r REAL);
+                INSERT INTO z VALUES (1, 4611686018427387904, 4611686018427387905, 4611686018427387904, 7),
+                  (2, 2, 0.100000000000000001, 0.1, 0.1), (3, 3, 0.5, 0.5, 0.5);
+                CREATE TABLE keyed (k REAL PRIMARY KEY); INSERT INTO keyed VALUES (0.1), (2)""");
+        assertThat(run("SELECT id FROM z WHERE " + condition + " ORDER BY id")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BIGINT, FLOAT8", "BIGINT, REAL", "NUMERIC, FLOAT8", "REAL, FLOAT8", "FLOAT8, REAL"})
+    void aKeyIsLookedUpByTheFloatingPointNumbersOfASubquery(String key, String other) throws SQLException {
+        run("CREATE TABLE keyed (k " + key + " PRIMARY KEY); INSERT INTO keyed SELECT generate_series(1, 2000)");
+        String query = "SELECT k FROM keyed WHERE k IN (SELECT (id + 6)::" + other + " FROM days)";
+        assertThat(run(query)).isEqualTo(run("SELECT k FROM keyed WHERE k = 7")).startsWith("7");
+        assertThat(run("EXPLAIN " + query)).contains("LookupJoin");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
             unnest(ARRAY(SELECT e FROM unnest(ARRAY[id, 5]) e)) f (x) -> 1, 5
             generate_series(1, (SELECT id + 1)) x -> 1, 2
             generate_series(1, (SELECT COUNT(*) + 2 FROM days d WHERE d.id = days.id)) x -> 1, 2, 3
@@ -236,7 +275,9 @@ class PostgresqlTypesTest {
             SELECT id, x FROM days RIGHT JOIN generate_series(1, (SELECT MAX(id) + 1 FROM days)) x ON x = id ORDER BY x -> 1, 1, null, 2
             SELECT id FROM days FULL JOIN generate_series(2, (SELECT MAX(id) + 1 FROM days)) f (id) USING (id) ORDER BY 1 -> 1, 2
             SELECT id FROM days JOIN generate_series(1, (SELECT 2)) f (id) USING (id) -> 1
-            SELECT one.id FROM days one, days other JOIN generate_series(1, (SELECT 2)) f (id) USING (id) -> 1
+            SELECT x FROM (VALUES (2)) one (id), days JOIN generate_series(1, (SELECT 2)) WITH ORDINALITY f (id, x) USING (id) -> 1
+            SELECT * FROM (VALUES (2)) a (id), (VALUES (1)) b (id) JOIN generate_series(2, a.id) x ON TRUE JOIN (VALUES (1, 7), (2, 8)) c (id, y) USING (id) -> 2, 1, 2, 7
+            SELECT x FROM days, (VALUES (1)) b (n) JOIN generate_series(1, EXISTS (SELECT 1 WHERE id = 1)::int) x ON x = b.n -> 1
             SELECT (SELECT COUNT(*) FROM days d RIGHT JOIN generate_series(1, days.id + 2) x ON x = d.id) FROM days -> 3
             SELECT id FROM days WHERE EXISTS (SELECT FROM days d, generate_series(1, days.id) x WHERE x = d.id) -> 1
             """)
