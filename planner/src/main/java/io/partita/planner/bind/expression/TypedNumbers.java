@@ -217,17 +217,17 @@ public record TypedNumbers(ExpressionBinder expressions) {
             Scalar value = values.get(place);
             ValueForm own = form(value);
             ValueForm other = columns.get(place).certainForm();
-            if (own.equals(other)) {
-                continue;
-            } else if (own.equals(ValueForm.REAL) && expressions.keyType(value) != null) {
-                ofColumns.set(place, FloatConversion.BESIDE_REAL::of);
-            } else if (own.equals(ValueForm.REAL)) {
-                values.set(place, FloatConversion.REAL_TO_DOUBLE.of(value));
+            boolean isReal = own.equals(ValueForm.REAL);
+            if (isReal && !other.equals(ValueForm.REAL)) {
+                if (expressions.keyType(value) == null) {
+                    values.set(place, FloatConversion.REAL_TO_DOUBLE.of(value));
+                } else {
+                    ofColumns.set(place, FloatConversion.BESIDE_REAL::of);
+                }
             } else if (value.isConstant() && other.isFloating()) {
-                values.set(
-                        place,
-                        among(List.of(other), own, isOpen(written.get(place))).apply(value));
-            } else if (other.equals(ValueForm.REAL)) {
+                boolean isOpen = isOpen(written.get(place)) || written.get(place) instanceof Expression.StringLiteral;
+                values.set(place, among(List.of(other), own, isOpen).apply(value));
+            } else if (!isReal && other.equals(ValueForm.REAL)) {
                 ofColumns.set(place, FloatConversion.REAL_TO_DOUBLE::of);
             }
         }
