@@ -39,11 +39,11 @@ class PlanCoverageTest {
             Map.entry(WritePlan.DeleteEach.class, "Delete each of"),
             Map.entry(WritePlan.EachFound.class, "(Update|Delete) each of"));
 
-    /** An access has no line but that of its path. */
+    /** An access has no line but that of its path, and uncounted rows have that of their kind. */
     static Stream<Class<?>> cases() {
-        return Stream.of(AccessPath.class, RowNode.class, WritePlan.class)
+        return Stream.of(AccessPath.class, RowNode.class, WritePlan.class, RowNode.Uncounted.class)
                 .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
-                .filter(type -> type != RowNode.Access.class);
+                .filter(type -> type != RowNode.Access.class && type != RowNode.Uncounted.class);
     }
 
     @ParameterizedTest
