@@ -18,11 +18,9 @@ import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses whole, decimal or binary arithmetic by the types of the operands, as PostgreSQL does. Other dialects have only a part of {@link #typed}, on SQL tables. */
 public record TypedNumbers(ExpressionBinder expressions) {
@@ -205,33 +203,24 @@ public record TypedNumbers(ExpressionBinder expressions) {
         return compared;
     }
 
-    /** The same for values and the columns of a subquery. An exact column keeps all its digits, so that a join can still look it up. */
+    /** The same for constants beside the columns of a subquery. Other values stay as they are, so that a join can still look them up. */
     TimeComparison.WithQuery compared(
             List<Expression> written, List<ColumnDescription> columns, TimeComparison.WithQuery sides) {
-        if (!applies()) {
-            return sides;
-        }
         List<Scalar> values = new ArrayList<>(sides.operands());
-        List<@Nullable UnaryOperator<Scalar>> ofColumns = new ArrayList<>(Collections.nCopies(values.size(), null));
         for (int place = 0; place < values.size(); place++) {
             Scalar value = values.get(place);
-            ValueForm own = form(value);
             ValueForm other = columns.get(place).certainForm();
-            boolean isReal = own.equals(ValueForm.REAL);
-            if (isReal && !other.equals(ValueForm.REAL)) {
-                if (expressions.keyType(value) == null) {
-                    values.set(place, FloatConversion.REAL_TO_DOUBLE.of(value));
-                } else {
-                    ofColumns.set(place, FloatConversion.BESIDE_REAL::of);
-                }
-            } else if (value.isConstant() && other.isFloating()) {
+            if (applies() && value.isConstant() && other.isFloating()) {
+                ValueForm own = form(value);
                 boolean isOpen = isOpen(written.get(place)) || written.get(place) instanceof Expression.StringLiteral;
-                values.set(place, among(List.of(other), own, isOpen).apply(value));
-            } else if (!isReal && other.equals(ValueForm.REAL)) {
-                ofColumns.set(place, FloatConversion.REAL_TO_DOUBLE::of);
+                values.set(
+                        place,
+                        own.equals(ValueForm.REAL)
+                                ? inCommon(value, own, other)
+                                : among(List.of(other), own, isOpen).apply(value));
             }
         }
-        return new TimeComparison.WithQuery(values, TimeComparison.outputs(sides.relation(), ofColumns));
+        return new TimeComparison.WithQuery(values, sides.relation());
     }
 
     /** The conversion of one of some compared values, of which at least one is a floating-point number. */

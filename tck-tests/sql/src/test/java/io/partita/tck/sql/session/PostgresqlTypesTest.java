@@ -211,17 +211,18 @@ class PostgresqlTypesTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
-            r IN (SELECT f FROM z) -> 3
-            f IN (SELECT r FROM z) -> 3
+            r::float8 IN (SELECT f FROM z) -> 3
+            f IN (SELECT r::float8 FROM z) -> 3
+            0.1::real NOT IN (SELECT f FROM z) -> 1, 2, 3
             b::float8 IN (SELECT f FROM z) -> 1
             f IN (SELECT b::float8 FROM z) -> 1
-            r NOT IN (SELECT f FROM z) -> 1, 2
-            (id, r) IN (SELECT id, round(n, 1) FROM z) -> 3
+            r::float8 NOT IN (SELECT f FROM z) -> 1, 2
+            (id, r::float8) IN (SELECT id, round(n, 1) FROM z) -> 3
             id IN (SELECT k FROM keyed WHERE k IN (SELECT f FROM z) OR k IN (SELECT 2::float8)) -> 2
-            EXISTS (SELECT 1 FROM keyed WHERE k IN (SELECT f FROM z WHERE id = 2)) OR id = 1 -> 1
+            EXISTS (SELECT 1 FROM keyed WHERE k::float8 IN (SELECT f FROM z WHERE id = 2)) OR id = 1 -> 1
             4611686018427387905 IN (SELECT f FROM z) -> 1, 2, 3
-            n = ANY (SELECT r FROM z) -> 3
-            r > ALL (SELECT f FROM z WHERE id = 2) -> 1, 2, 3
+            n = ANY (SELECT r::float8 FROM z) -> 3
+            r::float8 > ALL (SELECT f FROM z WHERE id = 2) -> 1, 2, 3
             '0.1' IN (SELECT r FROM z) AND 0.1 NOT IN (SELECT r FROM z) -> 1, 2, 3
             b::float8 = f -> 1
             n::float8 = f -> 1, 2, 3
@@ -246,6 +247,11 @@ class PostgresqlTypesTest {
         String query = "SELECT k FROM keyed WHERE k IN (SELECT (id + 6)::" + other + " FROM days)";
         assertThat(run(query)).isEqualTo(run("SELECT k FROM keyed WHERE k = 7")).startsWith("7");
         assertThat(run("EXPLAIN " + query)).contains("LookupJoin");
+        assertThat(run("EXPLAIN SELECT id FROM days WHERE id = 1 AND n::" + other + " IN (SELECT k FROM keyed)"))
+                .contains("LookupJoin");
+        run("CREATE TABLE indexed (id INT PRIMARY KEY, k " + key
+                + "); CREATE INDEX ON indexed (k); INSERT INTO indexed SELECT k, k FROM keyed");
+        assertThat(run("EXPLAIN " + query.replace("keyed", "indexed"))).contains("LookupJoin");
     }
 
     @ParameterizedTest
