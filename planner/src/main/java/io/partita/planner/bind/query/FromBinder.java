@@ -219,7 +219,9 @@ final class FromBinder {
         int leftSources = scope.sources().size();
         Relation meant = laterals.orFunction(written);
         LateralBinder.BoundCall call =
-                meant instanceof Relation.TableFunction function ? laterals.bind(function) : null;
+                meant instanceof Relation.TableFunction function && !LateralBinder.becomesSubquery(join, function)
+                        ? laterals.bind(function)
+                        : null;
         if (call == null ? LateralBinder.maySeeLeft(meant) : call.seesLeft()) {
             Supplier<BoundRelation> joined = laterals.join(
                     new Join(join.kind(), join.left(), meant, join.condition(), join.position()), call, left);

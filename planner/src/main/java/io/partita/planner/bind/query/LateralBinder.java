@@ -110,7 +110,22 @@ final class LateralBinder {
         return new RangeBinder(scope, expressions).orVariable(relation, relations.commonTables());
     }
 
-    /** @param call the right side, if that is a function */
+    /** Whether the text shows that a function is bound as a lateral subquery. Binding it before that would double the work at each level of nesting. */
+    static boolean becomesSubquery(Join join, TableFunction function) {
+        return keepsOnlyLeft(join)
+                && on(join).isPresent()
+                && Operands.anyMatch(function.call(), Expression.PathExpression.class::isInstance);
+    }
+
+    /** The condition after ON, unless it is TRUE. */
+    private static Optional<Expression> on(Join join) {
+        return join.condition()
+                .filter(Relation.On.class::isInstance)
+                .map(condition -> ((Relation.On) condition).condition())
+                .filter(condition -> !(condition instanceof Expression.BooleanLiteral literal && literal.value()));
+    }
+
+    /** @param call the right side, if that is a function and has been bound */
     Supplier<BoundRelation> join(Join join, @Nullable BoundCall call, Supplier<BoundRelation> left) {
         if (!keepsOnlyLeft(join)) {
             throw BindingRefusals.invalid(
@@ -126,9 +141,7 @@ final class LateralBinder {
                     "a lateral join takes neither USING nor NATURAL; write ON and a condition", join.position());
         }
         boolean isOuter = join.kind() == Relation.JoinKind.LEFT;
-        Optional<Expression> on = join.condition()
-                .map(condition -> ((Relation.On) condition).condition())
-                .filter(condition -> !(condition instanceof Expression.BooleanLiteral literal && literal.value()));
+        Optional<Expression> on = on(join);
         if (join.right() instanceof Unnested unnested) {
             if (on.isPresent()) {
                 throw BindingRefusals.notYet(
@@ -136,10 +149,10 @@ final class LateralBinder {
                         join.position());
             }
             return path(unnested, left, isOuter);
-        } else if (call != null) {
-            return on.isEmpty()
+        } else if (join.right() instanceof TableFunction function) {
+            return call != null && on.isEmpty()
                     ? function(call, left, isOuter)
-                    : subquery(name(call.written()), where(call.written(), on), left, isOuter);
+                    : subquery(name(function), where(function, on), left, isOuter);
         }
         Derived derived = (Derived) join.right();
         return subquery(derived.alias().orElse(unnamed(derived.position())), where(derived, on), left, isOuter);
