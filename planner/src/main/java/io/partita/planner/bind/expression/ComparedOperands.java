@@ -53,9 +53,13 @@ public final class ComparedOperands {
         this.types = types;
     }
 
-    /** Brings values and the columns of a subquery to types and spellings that can be compared. */
+    /**
+     * Brings values and the columns of a subquery to types and spellings that can be compared.
+     *
+     * @param asksOrder whether the operator asks which value is less
+     */
     public TimeComparison.WithQuery withQuery(
-            List<Expression> written, List<Scalar> operands, BoundRelation.Query query) {
+            List<Expression> written, List<Scalar> operands, BoundRelation.Query query, boolean asksOrder) {
         List<Scalar> values = new ArrayList<>();
         List<ColumnDescription> columns = new ArrayList<>();
         List<@Nullable UnaryOperator<Scalar>> casts = new ArrayList<>();
@@ -70,7 +74,7 @@ public final class ComparedOperands {
         }
         BoundRelation.Query matching =
                 new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns);
-        return expressions.numbers().compared(written, columns, inOneSpelling(values, matching));
+        return expressions.numbers().compared(written, columns, inOneSpelling(values, matching), asksOrder);
     }
 
     private TimeComparison.WithQuery inOneSpelling(List<Scalar> operands, BoundRelation.Query query) {

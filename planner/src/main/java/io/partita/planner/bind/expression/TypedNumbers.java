@@ -203,24 +203,34 @@ public record TypedNumbers(ExpressionBinder expressions) {
         return compared;
     }
 
-    /** The same for constants beside the columns of a subquery. Other values stay as they are, so that a join can still look them up. */
+    /**
+     * The same for values beside the columns of a subquery. The columns stay as they are, so that a join can still look them up.
+     *
+     * @param asksOrder whether the operator asks which value is less
+     */
     TimeComparison.WithQuery compared(
-            List<Expression> written, List<ColumnDescription> columns, TimeComparison.WithQuery sides) {
+            List<Expression> written,
+            List<ColumnDescription> columns,
+            TimeComparison.WithQuery sides,
+            boolean asksOrder) {
         List<Scalar> values = new ArrayList<>(sides.operands());
-        for (int place = 0; place < values.size(); place++) {
-            Scalar value = values.get(place);
-            ValueForm other = columns.get(place).certainForm();
-            if (applies() && value.isConstant() && other.isFloating()) {
-                ValueForm own = form(value);
-                boolean isOpen = isOpen(written.get(place)) || written.get(place) instanceof Expression.StringLiteral;
-                values.set(
-                        place,
-                        own.equals(ValueForm.REAL)
-                                ? inCommon(value, own, other)
-                                : among(List.of(other), own, isOpen).apply(value));
-            }
+        for (int place = 0; applies() && place < values.size(); place++) {
+            values.set(
+                    place, beside(columns.get(place).certainForm(), written.get(place), values.get(place), asksOrder));
         }
         return new TimeComparison.WithQuery(values, sides.relation());
+    }
+
+    private Scalar beside(ValueForm column, Expression written, Scalar value, boolean asksOrder) {
+        ValueForm own = form(value);
+        boolean hasOneReal = own.equals(ValueForm.REAL) != column.equals(ValueForm.REAL);
+        if (!value.isConstant() && !asksOrder) {
+            return hasOneReal ? FloatConversion.EXCHANGE_REAL.of(value) : value;
+        } else if (own.equals(ValueForm.REAL)) {
+            return hasOneReal ? FloatConversion.REAL_TO_DOUBLE.of(value) : value;
+        }
+        boolean isOpen = isOpen(written) || written instanceof Expression.StringLiteral;
+        return column.isFloating() ? among(List.of(column), own, isOpen).apply(value) : value;
     }
 
     /** The conversion of one of some compared values, of which at least one is a floating-point number. */

@@ -97,7 +97,7 @@ final class SubqueryBinder {
                             bound.get(place),
                             query.columns().get(place));
         }
-        TimeComparison.WithQuery compared = expressions.compared().withQuery(operands, bound, query);
+        TimeComparison.WithQuery compared = expressions.compared().withQuery(operands, bound, query, false);
         Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
         return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
     }
@@ -108,9 +108,11 @@ final class SubqueryBinder {
         expressions
                 .strict()
                 .requireRelated(quantified.left(), operand, query.columns().get(0));
+        boolean asksOrder = quantified.operator() != Expression.ComparisonOperator.EQUAL
+                && quantified.operator() != Expression.ComparisonOperator.NOT_EQUAL;
         TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
                 expressions.types().enums().ordered(operand, query),
-                () -> expressions.compared().withQuery(List.of(quantified.left()), List.of(operand), query));
+                () -> expressions.compared().withQuery(List.of(quantified.left()), List.of(operand), query, asksOrder));
         return scope.field(
                 new BoundField.Quantified(
                         compared.operands().get(0),

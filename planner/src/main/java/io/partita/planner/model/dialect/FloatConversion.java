@@ -33,7 +33,13 @@ public enum FloatConversion implements ScalarFunction {
     EXACT_BESIDE_REAL,
 
     /** As TO_WHOLE, but with all digits of a REAL, of which its shortest decimal may lack some. */
-    REAL_TO_WHOLE;
+    REAL_TO_WHOLE,
+
+    /**
+     * Exchanges the decimal of a REAL and that of the equal double, such as 0.1 and 0.10000000149011612, and keeps all other
+     * numbers. It is its own inverse, so either side of an equality can have it, and the other side can be looked up.
+     */
+    EXCHANGE_REAL;
 
     private static final MathContext DOUBLE_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
     private static final MathContext REAL_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
@@ -65,14 +71,15 @@ public enum FloatConversion implements ScalarFunction {
         return switch (this) {
             case TO_DOUBLE, REAL_TO_DOUBLE, TO_WHOLE, REAL_TO_WHOLE -> ValueForm.DOUBLE;
             case TO_REAL -> ValueForm.REAL;
-            case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL, EXACT_BESIDE_REAL -> ValueForm.decimal(0);
+            case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL, EXACT_BESIDE_REAL, EXCHANGE_REAL ->
+                ValueForm.decimal(0);
         };
     }
 
     public AttributeValue apply(AttributeValue value) {
         return value instanceof NumberValue number
                         && (this != EXACT_BESIDE_REAL || isExact(number.value(), ValueForm.REAL))
-                ? Arithmetic.number(convert(number.value().doubleValue()))
+                ? Arithmetic.number(convert(number.value()))
                 : value;
     }
 
@@ -83,7 +90,8 @@ public enum FloatConversion implements ScalarFunction {
         return Double.isFinite(nearest) && TypeBounds.shortest(nearest, isReal).compareTo(number) == 0;
     }
 
-    private BigDecimal convert(double number) {
+    private BigDecimal convert(BigDecimal decimal) {
+        double number = decimal.doubleValue();
         return switch (this) {
             case TO_DOUBLE, TO_REAL -> TypeBounds.shortest(number, this == TO_REAL);
             case REAL_TO_DOUBLE -> TypeBounds.shortest(real(number), false);
@@ -92,12 +100,23 @@ public enum FloatConversion implements ScalarFunction {
             case DOUBLE_TO_DECIMAL -> new BigDecimal(number, DOUBLE_DIGITS);
             case REAL_TO_DECIMAL -> new BigDecimal(real(number), REAL_DIGITS);
             case BESIDE_REAL, EXACT_BESIDE_REAL -> besideReal(number);
+            case EXCHANGE_REAL -> exchanged(decimal);
         };
     }
 
     /** The dialect sql may have stored a number beyond the range of REAL. */
     private static double real(double number) {
         return Float.isFinite((float) number) ? (float) number : number;
+    }
+
+    private static BigDecimal exchanged(BigDecimal number) {
+        float nearest = number.floatValue();
+        if (Float.isInfinite(nearest)) {
+            return number;
+        }
+        BigDecimal asReal = TypeBounds.shortest(nearest, true);
+        BigDecimal asDouble = TypeBounds.shortest(nearest, false);
+        return number.compareTo(asReal) == 0 ? asDouble : number.compareTo(asDouble) == 0 ? asReal : number;
     }
 
     private static BigDecimal besideReal(double number) {

@@ -7,6 +7,7 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.FallibleQueries;
 import io.partita.planner.bind.expression.ComparisonFunctions;
+import io.partita.planner.model.dialect.FloatConversion;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.OnlyValue;
 import io.partita.planner.model.expression.Scalar;
@@ -21,11 +22,13 @@ import io.partita.planner.optimize.algebra.node.Types;
 import io.partita.planner.optimize.normal.NormalForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -202,7 +205,7 @@ final class BlockExpressions {
                     : executed(field, exists.query(), Form.EXISTS);
         } else if (field instanceof BoundField.In in) {
             return isJoined(place, in.operands())
-                    ? RexSubQuery.in(joined(in.query()), ImmutableList.copyOf(toRex(in.operands())))
+                    ? in(in.operands(), in.query(), place)
                     : matched(in, in.query(), in.operands(), ComparisonOperator.EQUAL);
         } else if (field instanceof BoundField.Quantified quantified) {
             return quantified(quantified, place);
@@ -287,15 +290,48 @@ final class BlockExpressions {
         boolean all = quantified.quantifier() != Quantifier.ANY;
         ComparisonOperator operator = all ? opposite(quantified.operator()) : quantified.operator();
         RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(place, List.of(quantified.operand()))
-                ? any(operator, joined(quantified.query()), ImmutableList.of(toRex(quantified.operand())))
+                ? any(operator, quantified, all ? SubqueryPlace.CONNECTED : place)
                 : matched(quantified, quantified.query(), List.of(quantified.operand()), operator);
         return all ? block.rex().makeCall(SqlStdOperatorTable.NOT, any) : any;
     }
 
-    private static RexNode any(ComparisonOperator operator, RelNode query, ImmutableList<RexNode> operand) {
+    private RexNode any(ComparisonOperator operator, BoundField.Quantified quantified, SubqueryPlace place) {
         return operator == ComparisonOperator.EQUAL
-                ? RexSubQuery.in(query, operand)
-                : RexSubQuery.some(query, operand, some(operator));
+                ? in(List.of(quantified.operand()), quantified.query(), place)
+                : RexSubQuery.some(
+                        joined(quantified.query()), ImmutableList.of(toRex(quantified.operand())), some(operator));
+    }
+
+    /**
+     * IN as a join. A value that is converted for the comparison cannot be looked up. So where a join may compare several
+     * values, it also compares that value itself with the converted column, unless that would repeat a subquery.
+     */
+    private RexNode in(List<Scalar> operands, BoundRelation query, SubqueryPlace place) {
+        RelNode rows = joined(query);
+        List<RexNode> compared = new ArrayList<>(toRex(operands));
+        List<RexNode> columns = new ArrayList<>(block.rex().identityProjects(rows.getRowType()));
+        for (int i = 0; isJoined(place, 2) && i < operands.size(); i++) {
+            if (operands.get(i) instanceof Scalar.Call call
+                    && call.function() == FloatConversion.EXCHANGE_REAL
+                    && !call.has(this::isSubquery)) {
+                compared.add(toRex(call.operands().get(0)));
+                columns.add(
+                        block.rex().makeCall(Types.ANY, ScalarOperator.of(call.function()), List.of(columns.get(i))));
+            }
+        }
+        RelNode widened = compared.size() == operands.size()
+                ? rows
+                : LogicalProject.create(rows, List.of(), columns, (List<String>) null, Set.of());
+        return RexSubQuery.in(widened, ImmutableList.copyOf(compared));
+    }
+
+    private boolean isSubquery(Scalar scalar) {
+        BoundField field = scalar instanceof Scalar.Column column ? block.field(column.index()) : null;
+        return field instanceof BoundField.Value
+                || field instanceof BoundField.Rows
+                || field instanceof BoundField.Exists
+                || field instanceof BoundField.In
+                || field instanceof BoundField.Quantified;
     }
 
     private static SqlQuantifyOperator some(ComparisonOperator operator) {

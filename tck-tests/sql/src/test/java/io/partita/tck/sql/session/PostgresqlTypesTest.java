@@ -211,6 +211,22 @@ class PostgresqlTypesTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            r IN (SELECT f FROM z) -> 3
+            (SELECT MIN(r) FROM z) IN (SELECT r::float8 FROM z WHERE id = 2) -> 1, 2, 3
+            f IN (SELECT r FROM z) -> 3
+            r NOT IN (SELECT f FROM z) -> 1, 2
+            r <> ALL (SELECT f FROM z) -> 1, 2
+            (id, r) IN (SELECT id, round(n, 1) FROM z) -> 3
+            r IN (SELECT r::float8 FROM z) AND r::float8 IN (SELECT r FROM z) -> 1, 2, 3
+            r IN (SELECT 0.10000000149011612) OR id = 1 -> 1, 2
+            EXISTS (SELECT 1 FROM keyed WHERE k IN (SELECT f FROM z WHERE id = 2)) OR id = 1 -> 1
+            id = (SELECT COUNT(*) FROM keyed WHERE k = ANY (SELECT r::float8 FROM z)) -> 1
+            n = ANY (SELECT r FROM z) -> 3
+            r > ALL (SELECT f FROM z WHERE id = 2) -> 1, 2, 3
+            f >= ANY (SELECT r FROM z) -> 1, 3
+            0.1::real NOT IN (SELECT round(n, 1) FROM z) -> 1, 2, 3
+            r IN (SELECT unnest(ARRAY[0.1::real])) AND r IN (SELECT MIN(r) FROM z) -> 2
+            r IN (VALUES (0.1::real), (NULL)) AND r IN (SELECT NULL UNION SELECT r FROM z) -> 2
             r::float8 IN (SELECT f FROM z) -> 3
             f IN (SELECT r::float8 FROM z) -> 3
             0.1::real NOT IN (SELECT f FROM z) -> 1, 2, 3
@@ -274,6 +290,15 @@ class PostgresqlTypesTest {
                 .isEqualTo(expected);
         assertThat(run("SELECT x FROM days LEFT JOIN " + function + " ON x >= id ORDER BY x"))
                 .isEqualTo(expected.isEmpty() ? "null" : expected);
+    }
+
+    @Test
+    void lateralFunctionsWithConditionsMayBeNestedDeeply() throws SQLException {
+        String bound = "1";
+        for (int level = 0; level < 12; level++) {
+            bound = "(SELECT MAX(x) FROM days JOIN generate_series(days.id, " + bound + ") x ON x > 0)";
+        }
+        assertThat(run("SELECT " + bound)).isEqualTo("1");
     }
 
     @ParameterizedTest
