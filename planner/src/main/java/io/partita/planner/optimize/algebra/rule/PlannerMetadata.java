@@ -2,12 +2,16 @@ package io.partita.planner.optimize.algebra.rule;
 
 import io.partita.planner.model.limit.PlanningWork;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.metadata.BuiltInMetadata;
 import org.apache.calcite.rel.metadata.ChainedRelMetadataProvider;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.MetadataDef;
+import org.apache.calcite.rel.metadata.MetadataHandler;
+import org.apache.calcite.rel.metadata.MetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.ReflectiveRelMetadataProvider;
 import org.apache.calcite.rel.metadata.RelMetadataProvider;
@@ -20,10 +24,23 @@ final class PlannerMetadata {
                     new NoPredicates(), BuiltInMetadata.Predicates.Handler.class),
             DefaultRelMetadataProvider.INSTANCE));
 
+    private static final MetadataHandlerProvider HANDLERS = new SharedHandlers();
+
     private PlannerMetadata() {}
 
     static RelMetadataQuery query() {
-        return new RelMetadataQuery(new ProxyingMetadataHandlerProvider(PROVIDER));
+        return new RelMetadataQuery(HANDLERS);
+    }
+
+    /** Calcite makes a new query after each rewrite. Its handlers have no state, so their proxies are made only once. */
+    private static final class SharedHandlers implements MetadataHandlerProvider {
+        private final MetadataHandlerProvider proxies = new ProxyingMetadataHandlerProvider(PROVIDER);
+        private final Map<Class<?>, MetadataHandler<?>> made = new ConcurrentHashMap<>();
+
+        @Override
+        public <H extends MetadataHandler<?>> H handler(Class<H> type) {
+            return type.cast(made.computeIfAbsent(type, unused -> proxies.handler(type)));
+        }
     }
 
     /**
