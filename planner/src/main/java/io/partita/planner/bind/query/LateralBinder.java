@@ -34,6 +34,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,15 +100,19 @@ final class LateralBinder {
                 && unnested.at().isEmpty()
                 && unnested.source() instanceof Expression.PathExpression
                 && expressions.orArray(unnested.source()) instanceof Expression.ListLiteral list) {
-            Position position = unnested.position();
-            return new TableFunction(
-                    FunctionCall.of(new Identifier("UNNEST", false, position), List.of(list), position),
-                    false,
-                    unnested.alias(),
-                    List.of(),
-                    position);
+            return asFunction(unnested, list);
         }
         return new RangeBinder(scope, expressions).orVariable(relation, relations.commonTables());
+    }
+
+    private static TableFunction asFunction(Unnested unnested, Expression collection) {
+        Position position = unnested.position();
+        return new TableFunction(
+                FunctionCall.of(new Identifier("UNNEST", false, position), List.of(collection), position),
+                false,
+                unnested.alias(),
+                List.of(),
+                position);
     }
 
     /** Whether the text shows that a function is bound as a lateral subquery. Binding it before that would double the work at each level of nesting. */
@@ -143,19 +148,23 @@ final class LateralBinder {
         boolean isOuter = join.kind() == Relation.JoinKind.LEFT;
         Optional<Expression> on = on(join);
         if (join.right() instanceof Unnested unnested) {
-            if (on.isPresent()) {
+            if (on.isEmpty()) {
+                return path(unnested, left, isOuter);
+            } else if (unnested.ranging() != Relation.Ranging.UNNEST
+                    || unnested.at().isPresent()) {
                 throw BindingRefusals.notYet(
-                        "conditions other than ON TRUE for the elements of a list or map, which belong into WHERE, are",
+                        "conditions other than ON TRUE for the elements of a list or map, unless these are written as UNNEST(…) without AT, are",
                         join.position());
             }
-            return path(unnested, left, isOuter);
+            TableFunction function = asFunction(unnested, unnested.source());
+            return subquery(name(function), function, on, left, isOuter);
         } else if (join.right() instanceof TableFunction function) {
             return call != null && on.isEmpty()
                     ? function(call, left, isOuter)
-                    : subquery(name(function), where(function, on), left, isOuter);
+                    : subquery(name(function), function, on, left, isOuter);
         }
         Derived derived = (Derived) join.right();
-        return subquery(derived.alias().orElse(unnamed(derived.position())), where(derived, on), left, isOuter);
+        return subquery(derived.alias().orElse(unnamed(derived.position())), derived, on, left, isOuter);
     }
 
     private static Query where(Relation relation, Optional<Expression> condition) {
@@ -168,20 +177,22 @@ final class LateralBinder {
     }
 
     private Supplier<BoundRelation> subquery(
-            Identifier name, Query query, Supplier<BoundRelation> left, boolean isOuter) {
+            Identifier name, Relation source, Optional<Expression> on, Supplier<BoundRelation> left, boolean isOuter) {
+        Query query = where(source, on);
         BoundRelation.Query bound = relations.open(query, scope);
         Scalar rows = scope.field(
                 new BoundField.Rows(bound.relation()), SqlType.LIST, new Expression.NullLiteral(query.position()));
-        scope.add(new FromSource.OfColumns(
-                name,
-                bound.columns(),
-                IntStream.range(0, bound.columns().size()).boxed().toList(),
-                bound.star()));
         List<Scalar> columns = IntStream.range(0, bound.relation().width())
                 .mapToObj(i -> ScalarFunctions.STEP.of(
                         BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(String.valueOf(i)))))
                 .map(column -> isOuter ? nullWithoutRow(column) : column)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<ColumnDescription> named = new ArrayList<>(bound.columns());
+        if (source instanceof TableFunction function) {
+            addAlias(function, named, columns);
+        }
+        scope.add(new FromSource.OfColumns(
+                name, named, IntStream.range(0, bound.columns().size()).boxed().toList(), bound.star()));
         return () -> new BoundRelation.Unnested(left.get(), rows, isOuter, columns);
     }
 
@@ -230,19 +241,24 @@ final class LateralBinder {
             outputs.add(ScalarFunctions.PLUS.of(BoundRelation.Unnested.PLACE, ONE));
         }
         List<ColumnDescription> named = new ArrayList<>(BoundRelation.renamed(columns, function.columns(), binding));
-        if (columns.size() == 1
-                && function.columns().isEmpty()
-                && !named.get(0).label().equalsIgnoreCase(name)) {
-            // The alias is a second name of the only column.
-            named.add(named.get(0).as(name));
-            outputs.add(outputs.get(0));
-        }
+        addAlias(function, named, outputs);
         scope.add(new FromSource.OfColumns(
                 name(function),
                 named,
                 IntStream.range(0, columns.size()).boxed().toList(),
                 null));
         return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
+    }
+
+    /** The alias of a function is a second name of its only column. */
+    private static void addAlias(TableFunction function, List<ColumnDescription> columns, List<Scalar> outputs) {
+        String name = name(function).text();
+        if (columns.size() == 1
+                && function.columns().isEmpty()
+                && !columns.get(0).label().equalsIgnoreCase(name)) {
+            columns.add(columns.get(0).as(name));
+            outputs.add(outputs.get(0));
+        }
     }
 
     /** One of the values of a made row. */
