@@ -200,6 +200,9 @@ public record DocumentOperands(ExpressionBinder expressions) {
                                 : Conversions.castOf(bound.get(place), element));
             }
         }
+        if (QUANTIFIED.contains(signature.name()) && bound.size() == 3) {
+            operands.set(0, expressions.numbers().besideElements(written.get(0), operands.get(0), bound.get(2)));
+        }
         return operands;
     }
 

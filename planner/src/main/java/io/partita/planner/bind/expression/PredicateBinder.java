@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Expression.InList;
 import io.partita.parser.syntax.Expression.Is;
 import io.partita.parser.syntax.Expression.Like;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -245,6 +246,7 @@ final class PredicateBinder {
         Expression uncast = in.collection() instanceof Expression.Cast cast
                         && TypeNames.ofCast(cast.type().name()) == SqlType.LIST
                         && cast.type().element().map(CatalogOperands::form).isEmpty()
+                        && cast.type().element().filter(this::isReal).isEmpty()
                 ? cast.operand()
                 : in.collection();
         if (expressions.orArray(uncast) instanceof Expression.ListLiteral list) {
@@ -268,6 +270,13 @@ final class PredicateBinder {
             binding.parameters().suggest(operand, PostgresqlType.shortName(element, ""));
         }
         return equality(ScalarFunctions.IN, List.of(in.operand(), in.collection()), List.of(operand, elements));
+    }
+
+    /** The elements of a typed array of REALs are rounded, so their cast has to stay. */
+    private boolean isReal(TypeName element) {
+        return binding.has(Meaning.TYPED_ARRAYS)
+                && TypeNames.ofCast(element.name()) == SqlType.DOUBLE
+                && !TypeBoundsBinder.bounds(element, SqlType.DOUBLE).isEmpty();
     }
 
     /** A program for PostgreSQL may bind the text of an array. */

@@ -131,7 +131,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 case READ, CAST ->
                     (ScalarTypes.castTarget(call) == SqlType.NUMBER
                                     ? ValueForm.decimal(number(call, 3))
-                                    : ValueForm.NONE)
+                                    : operator == ArrayOperator.CAST
+                                                    && ofCast(call).equals(ValueForm.REAL)
+                                            ? ValueForm.REAL
+                                            : ValueForm.NONE)
                             .array(ScalarTypes.castTarget(call));
                 case ELEMENT -> operand.apply(0).ofElement();
                 case FLATTEN, OF_ROWS -> operand.apply(0);

@@ -7,6 +7,7 @@ import io.partita.planner.model.dialect.DecimalOperator;
 import io.partita.planner.model.dialect.FloatConversion;
 import io.partita.planner.model.dialect.FloatOperator;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -191,6 +192,9 @@ public record TypedNumbers(ExpressionBinder expressions) {
 
     /** Converts the numbers that are compared with a floating-point one. A parameter or a quoted literal takes its type. */
     List<Scalar> compared(List<Expression> written, List<Scalar> operands) {
+        if (applies() && operands.size() == 2 && holdsReals(operands.get(1))) {
+            return withReals(written.get(0), operands.get(0), operands.get(1));
+        }
         List<ValueForm> forms = applies() ? operands.stream().map(this::form).toList() : List.of();
         if (forms.stream().noneMatch(ValueForm::isFloating)) {
             return operands;
@@ -201,6 +205,26 @@ public record TypedNumbers(ExpressionBinder expressions) {
                     among(forms, forms.get(place), isOpen(written.get(place))).apply(operands.get(place)));
         }
         return compared;
+    }
+
+    private boolean holdsReals(Scalar candidates) {
+        Scalar array = Coercion.ELEMENTS.strip(candidates);
+        return !array.equals(candidates) && form(array).ofElement().equals(ValueForm.REAL);
+    }
+
+    /** The same for a value and the elements of an array of REALs. The value stays as it is, so that it can still be looked up. */
+    private List<Scalar> withReals(Expression written, Scalar value, Scalar elements) {
+        boolean isReal = isOpen(written)
+                || written instanceof Expression.StringLiteral
+                || form(value).equals(ValueForm.REAL);
+        return List.of(value, isReal ? elements : FloatConversion.EXCHANGE_REAL.of(elements));
+    }
+
+    /** The same for the value before ANY or ALL with an array whose elements have a type. */
+    Scalar besideElements(Expression written, Scalar value, Scalar array) {
+        return applies() && form(array).element() != null && form(array).element() != SqlType.ANY
+                ? beside(form(array).ofElement(), written, value, true)
+                : value;
     }
 
     /**

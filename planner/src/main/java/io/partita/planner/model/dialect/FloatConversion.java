@@ -135,6 +135,11 @@ public enum FloatConversion implements ScalarFunction {
     }
 
     @Override
+    public boolean canFail() {
+        return this != EXCHANGE_REAL;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

@@ -212,6 +212,18 @@ class PostgresqlTypesTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
             r IN (SELECT f FROM z) -> 3
+            r = ANY (ARRAY(SELECT r FROM z)) -> 1, 2, 3
+            r <> ALL (ARRAY(SELECT r FROM z WHERE id = 2)) -> 1, 3
+            round(n, 1) = ANY (ARRAY(SELECT r FROM z)) -> 3
+            f = ANY (ARRAY(SELECT r FROM z)) -> 3
+            '0.1' = ANY (ARRAY(SELECT r FROM z)) AND 0.1 <> ALL (ARRAY(SELECT r FROM z)) -> 1, 2, 3
+            f >= ANY (ARRAY(SELECT r FROM z)) -> 1, 3
+            r <= ANY (ARRAY[0.1]) OR id = 1 -> 1
+            r <= ANY ('{0.1}') -> 2
+            f = ANY ('{0.1, 0.5}'::real[]) -> 3
+            id = ANY (ARRAY[0.5, 2]::real[]) AND r = ANY (ARRAY[0.1]::real[]) -> 2
+            r <= ANY (ARRAY[0.1]::real[]) -> 2
+            f >= ANY ('{0.1}'::real[]) -> 1, 3
             (SELECT MIN(r) FROM z) IN (SELECT r::float8 FROM z WHERE id = 2) -> 1, 2, 3
             f IN (SELECT r FROM z) -> 3
             r NOT IN (SELECT f FROM z) -> 1, 2
@@ -265,6 +277,8 @@ class PostgresqlTypesTest {
         assertThat(run("EXPLAIN " + query)).contains("LookupJoin");
         assertThat(run("EXPLAIN SELECT id FROM days WHERE id = 1 AND n::" + other + " IN (SELECT k FROM keyed)"))
                 .contains("LookupJoin");
+        assertThat(run("EXPLAIN SELECT k FROM (SELECT array_agg(id::real) a FROM days) d JOIN keyed ON k = ANY (a)"))
+                .contains("LookupJoin");
         run("CREATE TABLE indexed (id INT PRIMARY KEY, k " + key
                 + "); CREATE INDEX ON indexed (k); INSERT INTO indexed SELECT k, k FROM keyed");
         assertThat(run("EXPLAIN " + query.replace("keyed", "indexed"))).contains("LookupJoin");
@@ -290,6 +304,23 @@ class PostgresqlTypesTest {
                 .isEqualTo(expected);
         assertThat(run("SELECT x FROM days LEFT JOIN " + function + " ON x >= id ORDER BY x"))
                 .isEqualTo(expected.isEmpty() ? "null" : expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " -> ", quoteCharacter = '"', textBlock = """
+            SELECT id, upper(t) FROM m LEFT JOIN jsonb_array_elements_text(j) t ON t = 'a' ORDER BY id -> 1, A, 2, null
+            SELECT id FROM m LEFT JOIN jsonb_array_elements_text(j) t ON t.value = 'a' WHERE t IS NULL -> 2
+            SELECT COUNT(t), COUNT(t.value) FROM m JOIN jsonb_array_elements_text(j) t ON 1 = 1 -> 2, 2
+            SELECT t ->> 'k' FROM m JOIN jsonb_array_elements(o) t ON id = 1 -> 7
+            SELECT t.* FROM m JOIN jsonb_array_elements_text(j) t ON t > 'a' -> b
+            SELECT id, t FROM m LEFT JOIN unnest(tags) t ON t = 'y' ORDER BY id -> 1, y, 2, null
+            SELECT id, t FROM m JOIN unnest(m.tags) t ON t <> 'y' ORDER BY id -> 1, x, 2, z
+            """)
+    void theAliasOfALateralFunctionWithAConditionNamesItsColumn(String query, String expected) throws SQLException {
+        run("""
+                CREATE TABLE m (id INT PRIMARY KEY, j JSONB, o JSONB, tags TEXT[]);
+                INSERT INTO m VALUES (1, '["a", "b"]', '[{"k": 7}]', '{x,y}'), (2, '[]', '[]', '{z}')""");
+        assertThat(run(query)).isEqualTo(expected);
     }
 
     @Test
