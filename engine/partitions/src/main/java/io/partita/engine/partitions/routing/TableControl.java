@@ -65,6 +65,7 @@ public final class TableControl {
     private final InstantSource clock;
     private final int partitionsPerTable;
     private final VectorIndexControl vectors;
+    private final CreationTimes creations;
     private volatile boolean closed;
 
     /**
@@ -83,6 +84,7 @@ public final class TableControl {
         this.changes = changes;
         this.sets = sets;
         this.clock = clock;
+        this.creations = new CreationTimes(clock);
         this.partitionsPerTable = partitionsPerTable;
         this.vectors = new VectorIndexControl(this, catalog, changes, sets);
     }
@@ -123,7 +125,7 @@ public final class TableControl {
                 switched(scaled, declared.settings().stream().view());
         Placement placement = changes.placement();
         changes.make(new CatalogCommand.CreateTable(
-                forAllNodes(definition), clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
+                forAllNodes(definition), creations.next(), partitionsPerTable, placement, storesAsRecord(definition)));
 
         return changed(definition.name());
     }
