@@ -95,7 +95,9 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
         }
         for (int place = 0; place < former.size(); place++) {
             Column column = former.get(place);
-            if (place == columns.size() || !isSame(column, columns.get(place))) {
+            if (place == columns.size()
+                    || !isSame(column, columns.get(place))
+                    || changesNumber(replaced, place, column)) {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
                         "the new query of the view \"" + replaced.name() + "\" has to keep the column " + column.name()
@@ -103,6 +105,24 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
                         position);
             }
         }
+    }
+
+    /** The type of a computed number may be another one than in PostgreSQL, so only columns of tables count. */
+    private boolean changesNumber(View replaced, int place, Column former) {
+        ColumnDescription next = columns.get(place);
+        if (!binding.has(Meaning.EXACT_NAMES)
+                || next.attribute() == null
+                || next.type() == former.type()
+                || former.type().stored() != AttributeType.N) {
+            return false;
+        }
+        List<ColumnDescription> bound = new ViewBinder(
+                        ViewDefinitionBinder.outsideStatements(binding.catalog()), ViewQueryBinder::bind)
+                .bind(replaced, Position.NONE, List.of())
+                .columns();
+        return place < bound.size()
+                && bound.get(place).attribute() != null
+                && bound.get(place).type() != next.type();
     }
 
     private static boolean isSame(Column former, ColumnDescription next) {
