@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** For the scans of a plan, the statements that order a key or an index so that a range serves instead. */
+/** For the scans of a plan, the statements that order a key or an index so that a range serves instead, or that let a join look its rows up. */
 public final class OrderAdvice {
     private OrderAdvice() {}
 
@@ -44,7 +44,7 @@ public final class OrderAdvice {
                 : Stream.empty();
     }
 
-    /** A condition goes before an order, because it ends the read however few rows qualify. */
+    /** A condition or a join goes before an order, because it ends the read however few rows qualify. */
     private static Stream<String> of(RowNode query, boolean bounded, ReadContext context) {
         List<TableAccess> scans = RowTree.accesses(query).stream()
                 .filter(access -> access.path().spansAll())
@@ -55,6 +55,10 @@ public final class OrderAdvice {
                 .toList();
         if (!forConditions.isEmpty() || scans.isEmpty()) {
             return forConditions.stream();
+        }
+        List<String> forJoins = JoinAdvice.in(query, context).toList();
+        if (!forJoins.isEmpty()) {
+            return forJoins.stream();
         }
         return WantedOrder.in(query, bounded)
                 .flatMap(order ->

@@ -102,6 +102,21 @@ final class OrderingStatements {
                 key -> key.columns().get(0).givesOrder() && key.columns().get(0).is(order.value(), known));
     }
 
+    /** The index by which a join can look up a column of a SQL table; empty if a key begins with that column already. */
+    Optional<String> forLookups(Scalar value) {
+        if (!table.isSqlTable()
+                || !(value instanceof Scalar.Attribute attribute)
+                || !attribute.path().isTopLevel()) {
+            return Optional.empty();
+        }
+        String column = attribute.path().attribute();
+        boolean hasKey = existing()
+                .map(proposal -> TableKeys.parts(
+                        proposal.key().attributes(), table.rules().packed()))
+                .anyMatch(parts -> parts.indexOf(column) == 0);
+        return hasKey ? Optional.empty() : created(column).map(possible -> indexOn(column));
+    }
+
     private Optional<String> first(List<Scalar> read, List<Scalar> given, Predicate<OrderedKey> serves) {
         return Stream.concat(
                         existing(),
@@ -153,8 +168,11 @@ final class OrderingStatements {
                 .findFirst()
                 .map(declared -> new Proposal(
                         new KeySchema(new KeySchema.KeyAttribute(column, declared.type()), null),
-                        "CREATE INDEX ON " + RuleText.ofName(table.name()) + " (" + RuleText.ofName(column) + ") WITH "
-                                + OPTION));
+                        indexOn(column) + " WITH " + OPTION));
+    }
+
+    private String indexOn(String column) {
+        return "CREATE INDEX ON " + RuleText.ofName(table.name()) + " (" + RuleText.ofName(column) + ")";
     }
 
     private boolean isFull() {

@@ -55,7 +55,7 @@ record WantedOrder(TableAccess access, Scalar value, boolean skipsNulls) {
     }
 
     /** The access that a value comes from, through the nodes that could keep its order. */
-    private static Optional<WantedOrder> origin(RowNode node, Scalar value) {
+    static Optional<WantedOrder> origin(RowNode node, Scalar value) {
         if (node instanceof RowNode.Access access) {
             return Optional.of(new WantedOrder(access.access(), bare(value), false));
         }

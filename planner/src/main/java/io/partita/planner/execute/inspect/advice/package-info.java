@@ -1,5 +1,5 @@
 /**
- * The statements that would replace a scan by a range. They depend on the whole plan and on the store, so they are found only for
+ * The statements that would replace a scan by a range or by lookups. They depend on the whole plan and on the store, so they are found only for
  * EXPLAIN and for a refusal.
  *
  * <p>Start at {@link io.partita.planner.execute.inspect.advice.OrderAdvice}.

@@ -53,7 +53,7 @@ final class OrderedJoins {
     private final @Nullable Long limit;
     private boolean isFiltered;
 
-    /** The share of the rows that pass those conditions on other tables which keep many. */
+    /** The share of the rows that pass the conditions on other tables, apart from what {@link #FILTER} stands for. */
     private double keptShare = 1;
 
     /** Whether a wanted row is made of a run of rows. */
@@ -273,8 +273,7 @@ final class OrderedJoins {
                     : !own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
                 for (RelNode other : inputs) {
-                    isFiltered |= mayKeepFew(other);
-                    keptShare *= mayKeepFew(other) ? 1 : share(other);
+                    noteConditions(other);
                 }
                 ConvertedRelation.Rows rows =
                         !tables.isEmpty() && tables.get(leading) instanceof ConvertedRelation.Leaf leaf
@@ -314,8 +313,14 @@ final class OrderedJoins {
                 : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join, leaves));
     }
 
-    private boolean mayKeepFew(RelNode node) {
-        return share(node) * FILTER < 1;
+    /** A narrow condition counts as {@link #FILTER}, and for more only if a sample shows that it keeps fewer rows. */
+    private void noteConditions(RelNode node) {
+        double share = share(node);
+        boolean mayKeepFew = share * FILTER < 1;
+        isFiltered |= mayKeepFew;
+        if (share > 0) {
+            keptShare *= mayKeepFew ? share * FILTER : share;
+        }
     }
 
     /** The share of the rows of its tables that the conditions within a node keep; 0 if they may keep very few. */
