@@ -139,6 +139,12 @@ final class ColumnEvidence {
         return isLiterals(style) ? numbers(style).proof : null;
     }
 
+    /** The first field that is a number in this style only, if more fields fit this style than the other; else null. */
+    @Nullable
+    Sighting proofOfMost(DecimalStyle style) {
+        return numbers(style).all > numbers(style.other()).all ? numbers(style).proof : null;
+    }
+
     /**
      * A number that is another one in the other style, where nothing in the column tells: 1,250 anywhere, and 1.250 beside
      * whole numbers in a file whose separator leaves the comma to numbers.
@@ -148,7 +154,7 @@ final class ColumnEvidence {
     @Nullable
     Sighting ambiguity(char separator, boolean isCommaSeen) {
         Sighting unsure = firstUnsure;
-        if (unsure == null || points.proof != null || commas.proof != null) {
+        if (unsure == null || points.all != commas.all) {
             return null;
         }
         boolean hasComma = unsure.text().indexOf(',') >= 0;

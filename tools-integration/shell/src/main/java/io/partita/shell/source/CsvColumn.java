@@ -76,9 +76,15 @@ final class CsvColumn {
         return changes;
     }
 
-    /** Returns the field that proves this decimal sign, or null. A column that is declared as text proves nothing. */
+    /**
+     * Returns the field that proves this decimal sign, or null. A column that is declared as text proves nothing. One that is declared
+     * as numbers reads its other fields although some are no numbers, so those do not spoil the proof.
+     */
     ColumnEvidence.@Nullable Sighting proof(DecimalStyle style) {
-        return type == ColumnType.AUTO || type == ColumnType.NUMBER ? evidence.proof(style) : null;
+        if (type == ColumnType.NUMBER) {
+            return evidence.proofOfMost(style);
+        }
+        return type == ColumnType.AUTO ? evidence.proof(style) : null;
     }
 
     void sample(CsvField field, long line) {
@@ -90,7 +96,7 @@ final class CsvColumn {
     /** Decides what the column holds, after the sample. */
     void settle(DecimalStyle style, boolean isAmbiguous) {
         decimals = style;
-        isSignGuessed = !dialect.isSignGiven() && evidence.proof(style) == null;
+        isSignGuessed = !dialect.isSignGiven() && proof(style) == null;
         if (type != ColumnType.AUTO || evidence.isEmpty()) {
             found = type;
         } else if (evidence.isDocuments()) {

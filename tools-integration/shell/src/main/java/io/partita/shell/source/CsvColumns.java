@@ -182,7 +182,7 @@ final class CsvColumns {
             if (unsure != null && column.isDeclaredNumber()) {
                 throw new IOException("column " + column.name() + ": " + question(unsure));
             }
-            column.settle(style(evidence, common), unsure != null);
+            column.settle(style(column, common), unsure != null);
             note(column, unsure);
         }
     }
@@ -207,11 +207,11 @@ final class CsvColumns {
                 .toList();
     }
 
-    private static DecimalStyle style(ColumnEvidence evidence, @Nullable DecimalStyle common) {
+    private static DecimalStyle style(CsvColumn column, @Nullable DecimalStyle common) {
         if (common != null) {
             return common;
         }
-        return evidence.proof(DecimalStyle.COMMA) != null ? DecimalStyle.COMMA : DecimalStyle.POINT;
+        return column.proof(DecimalStyle.COMMA) != null ? DecimalStyle.COMMA : DecimalStyle.POINT;
     }
 
     private void note(CsvColumn column, @Nullable Sighting unsure) {

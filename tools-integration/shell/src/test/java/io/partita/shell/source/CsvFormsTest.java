@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One table in the forms in which spreadsheets, databases and data frames save it. */
@@ -111,6 +112,33 @@ class CsvFormsTest {
         CsvOptions number = new CsvOptions(
                 ';', true, List.of(), Map.of("amount", ColumnType.NUMBER), ColumnType.AUTO, CsvOptions.NULL_TEXT);
         assertThatThrownBy(() -> read(text, number)).hasMessageContaining("may be 1.250 or 1250");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2,375 1,5 0,25 k.A.   | 2.375
+            2,375 - 1,5           | 2.375
+            1.250 1.234,56 12,00€ | 1250
+            2,375 1,5 0,25 3.5    | 2.375
+            2,375 1,5 02,5        | 2.375
+            2,375 1.5 0.25 ?      | 2375
+            1.250 1.5 0.25 3,5    | 1.250
+            """)
+    void aStrayFieldDoesNotChangeTheOtherNumbersOfItsColumn(String fields, String first) throws IOException {
+        assertThat(ItemText.plain(((Item) all(declaredNumbers(fields)).get(0)).attributes()))
+                .isEqualTo("{\"id\":\"a\",\"kg\":" + first + "}");
+    }
+
+    @Test
+    void aColumnWithBothSignsEquallyOftenSettlesNothing() {
+        assertThatThrownBy(() -> declaredNumbers("2,375 1,5 1.5")).hasMessageContaining("may be 2375 or 2.375");
+    }
+
+    private static CsvRecords declaredNumbers(String fields) throws IOException {
+        return read(
+                "id;kg\na;" + fields.replace(" ", "\nb;") + "\n",
+                new CsvOptions(
+                        ';', true, List.of(), Map.of("kg", ColumnType.NUMBER), ColumnType.AUTO, CsvOptions.NULL_TEXT));
     }
 
     /** Another column proves how the file writes numbers. */
