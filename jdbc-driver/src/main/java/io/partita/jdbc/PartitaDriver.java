@@ -16,6 +16,7 @@ import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import java.io.EOFException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -23,10 +24,12 @@ import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,12 +110,21 @@ public final class PartitaDriver implements Driver {
             }
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.VALIDATION) {
-                throw SqlErrors.of(SqlState.CANNOT_CONNECT, String.valueOf(failure.getMessage()), failure);
+                throw SqlErrors.of(SqlState.CANNOT_CONNECT, failure.getMessage() + tlsAdvice(parsed, failure), failure);
             }
             throw SqlErrors.of(failure);
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
+    }
+
+    /** A port with a certificate closes a plain connection without an answer. */
+    private static String tlsAdvice(ConnectionUrl url, Throwable failure) {
+        boolean wasClosed =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(EOFException.class::isInstance);
+        return wasClosed && !url.settings().is(ConnectionProperty.TLS)
+                ? "; if the server has a certificate, connect with tls=true"
+                : "";
     }
 
     @Override

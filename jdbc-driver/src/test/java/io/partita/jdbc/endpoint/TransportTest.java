@@ -119,6 +119,13 @@ class TransportTest {
     }
 
     @Test
+    void aPlainConnectionToAServerWithTlsNamesTheProperty() {
+        Refusal refusal = refused("jdbc:partita://" + secure.place(), properties(secure));
+        assertThat(refusal.state()).isEqualTo("08001");
+        assertThat(refusal.message()).endsWith("connect with tls=true");
+    }
+
+    @Test
     void aServerThatNobodyTrustsIsNotSpokenTo() {
         Refusal refusal = refused("jdbc:partita://" + secure.place() + "?tls=true", properties(secure));
         assertThat(refusal.state()).isEqualTo("08001");

@@ -206,13 +206,17 @@ final class BackupCommand extends CommandGroup {
                                                     ? ""
                                                     : ", backup "
                                                             + found.backup().name()),
-                                    () -> database.check(found) + " files"));
+                                    () -> files(database.check(found))));
                 }
             }
             if (checked == 0) {
                 throw StoreException.validation("There is neither a history nor a backup to verify");
             }
             return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
+        }
+
+        private static String files(long count) {
+            return count + (count == 1 ? " file" : " files");
         }
 
         /** A verification reads each copy of the table, so its items are a sum. */

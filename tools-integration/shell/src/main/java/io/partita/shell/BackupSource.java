@@ -12,8 +12,11 @@ import io.partita.shell.session.DatabaseAddress;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,10 +104,26 @@ final class BackupSource {
             throw StoreException.validation(objects.location()
                     + " holds no archive; by default that of a data directory is its folder archive");
         }
-        require(
-                id == null ? ids.size() == 1 : ids.contains(id),
-                "give --database with one of the archive's databases: " + String.join(", ", ids));
+        if (id == null ? ids.size() > 1 : !ids.contains(id)) {
+            throw wrongUsage("give --database with one of the archive's databases: "
+                    + ids.stream().map(each -> withLatestTime(objects, each)).collect(Collectors.joining(", ")));
+        }
         return new ArchivedDatabase(new ArchiveFiles(objects, id == null ? ids.get(0) : id));
+    }
+
+    /** The ids of one day do not show which database is the later one. */
+    private static String withLatestTime(ObjectStore objects, String database) {
+        try {
+            return database
+                    + new ArchivedDatabase(new ArchiveFiles(objects, database))
+                            .all().stream()
+                                    .map(ArchivedDatabase.Restorable::time)
+                                    .max(Comparator.naturalOrder())
+                                    .map(time -> " (up to " + time.truncatedTo(ChronoUnit.SECONDS) + ")")
+                                    .orElse(" (no backups)");
+        } catch (StoreException unreadable) {
+            return database + " (unreadable)";
+        }
     }
 
     void print(String line) {

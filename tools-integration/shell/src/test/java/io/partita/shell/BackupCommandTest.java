@@ -22,7 +22,9 @@ import java.sql.Statement;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +109,25 @@ final class BackupCommandTest {
                 .contains("4,4,1");
         assertThat(failed(1, "backup", "restore", "--archive", archive, "--url", restored))
                 .contains("restore into an empty one");
+    }
+
+    @Test
+    void anArchiveWithSeveralDatabasesGivesTheirTimes() {
+        done("backup", "create", "--url", data);
+        String second = "jdbc:partita:file:" + directory.resolve("second") + "?archive=" + archive;
+        sql(second, "CREATE TABLE later (id INT PRIMARY KEY); BACKUP DATABASE");
+
+        List<String> ids = Pattern.compile("(\\S+) \\(up to \\S+Z\\)")
+                .matcher(failed(2, "backup", "list", "--archive", archive))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+
+        assertThat(ids)
+                .hasSize(2)
+                .filteredOn(id -> done("backup", "list", "--archive", archive, "--database", id)
+                        .contains("later"))
+                .hasSize(1);
     }
 
     @Test
