@@ -78,5 +78,19 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The manual links to these files. -->
+    <fileSet>
+      <directory>..</directory>
+      <outputDirectory/>
+      <includes>
+        <include>tools-integration/definitions/**/*.xml</include>
+        <include>examples/**/src/main/**/*.java</include>
+        <include>examples/**/src/main/**/*.jrxml</include>
+        <include>examples/patterns/**/*.sql</include>
+        <include>examples/terraform/*.tf</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
 </assembly>

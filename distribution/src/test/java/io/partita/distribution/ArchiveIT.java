@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,22 @@ class ArchiveIT {
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(directory.resolve(NAME).resolve(page.group(1)))
                         .exists());
+    }
+
+    /** The pages for contributors may lead into the source. */
+    @Test
+    void hasTheFilesToWhichItsManualLinks() throws IOException {
+        Path manual = directory.resolve(NAME).resolve("docs");
+        Pattern link = Pattern.compile("]\\((\\.\\./[^)#]+)");
+        try (Stream<Path> files = Files.walk(manual)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".md"))
+                            .filter(page -> !page.startsWith(manual.resolve("internals"))))
+                    .isNotEmpty()
+                    .allSatisfy(page -> assertThat(
+                                    link.matcher(Files.readString(page)).results())
+                            .allSatisfy(found -> assertThat(page.resolveSibling(found.group(1)))
+                                    .exists()));
+        }
     }
 
     @Test
