@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the paths of tables, once it is known what is above them. */
@@ -230,9 +231,13 @@ public final class LeafAccess {
         return simplified(leaf.items().source(), leaf.items().conjuncts());
     }
 
-    /** The share of the items of a table that meet its conditions; empty without statistics. */
-    Optional<Double> share(ItemsRel items) {
-        return estimator.share(items.source().table(), simplified(items.source(), items.conjuncts()));
+    /** The share of the items of a table that meet some of its conditions; empty without statistics. */
+    Optional<Double> share(ItemsRel items, Predicate<Scalar> counts) {
+        return estimator.share(
+                items.source().table(),
+                simplified(items.source(), items.conjuncts()).stream()
+                        .filter(counts)
+                        .toList());
     }
 
     /** How many different values some expressions have in the items that meet the conditions of a table; empty without statistics. */

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
@@ -272,13 +273,13 @@ final class OrderedJoins {
                     ? inputs.stream().skip(leading + 1L).noneMatch(OrderedJoins::seemsNarrow)
                     : !own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
+                ConvertedRelation.Leaf leaf =
+                        !tables.isEmpty() && tables.get(leading) instanceof ConvertedRelation.Leaf found ? found : null;
                 for (RelNode other : inputs) {
-                    noteConditions(other);
+                    noteConditions(other, leaf == null ? List.of() : leaf.implied());
                 }
                 ConvertedRelation.Rows rows =
-                        !tables.isEmpty() && tables.get(leading) instanceof ConvertedRelation.Leaf leaf
-                                ? table(leaf, over(own, leaf.fields()))
-                                : ordered(input, own);
+                        leaf == null ? ordered(input, own) : table(leaf, over(own, leaf.fields()));
                 if (rows == null) {
                     return null;
                 }
@@ -313,24 +314,43 @@ final class OrderedJoins {
                 : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join, leaves));
     }
 
-    /** A narrow condition counts as {@link #FILTER}, and for more only if a sample shows that it keeps fewer rows. */
-    private void noteConditions(RelNode node) {
-        double share = share(node);
+    /**
+     * A narrow condition counts as {@link #FILTER}, and for more only if a sample shows that it keeps fewer rows.
+     *
+     * @param implied the comparisons that the join has passed to the first table, whose rows meet them already
+     */
+    private void noteConditions(RelNode node, List<Scalar.Call> implied) {
+        double share = share(node, condition -> true);
         boolean mayKeepFew = share * FILTER < 1;
         isFiltered |= mayKeepFew;
-        if (share > 0) {
-            keptShare *= mayKeepFew ? share * FILTER : share;
+        if (!mayKeepFew) {
+            keptShare *= share;
+        } else if (share > 0) {
+            double passed = share(node, condition -> implied.stream().anyMatch(each -> hasSameValues(each, condition)));
+            keptShare *= Math.min(1, FILTER * share / passed);
         }
     }
 
-    /** The share of the rows of its tables that the conditions within a node keep; 0 if they may keep very few. */
-    private double share(RelNode node) {
+    private static boolean hasSameValues(Scalar.Call comparison, Scalar condition) {
+        return condition instanceof Scalar.Call call
+                && call.function() == comparison.function()
+                && values(call).equals(values(comparison));
+    }
+
+    private static List<Scalar> values(Scalar.Call comparison) {
+        return comparison.operands().subList(1, comparison.operands().size());
+    }
+
+    /** The share of the rows of its tables that some conditions within a node keep; 0 if they may keep very few. */
+    private double share(RelNode node, Predicate<Scalar> counts) {
         if (node instanceof ItemsRel items) {
-            return leaves.share(items).orElseGet(() -> seemsNarrow(items) ? 0.0 : 1.0);
+            return leaves.share(items, counts).orElseGet(() -> seemsNarrow(items) ? 0.0 : 1.0);
         }
         return node instanceof Filter
                 ? 0
-                : node.getInputs().stream().mapToDouble(this::share).reduce(1, (one, other) -> one * other);
+                : node.getInputs().stream()
+                        .mapToDouble(input -> share(input, counts))
+                        .reduce(1, (one, other) -> one * other);
     }
 
     /** Whether a node has a condition that a key may follow, or that keeps few rows by its form. */

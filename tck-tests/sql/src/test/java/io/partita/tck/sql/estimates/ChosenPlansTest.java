@@ -90,6 +90,7 @@ class ChosenPlansTest {
             900 2 | SELECT (SELECT MAX(v.id) FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id) FROM tickets k WHERE tenant = 1 AND id < 3 ORDER BY id
             1 2 | SELECT id FROM tickets k WHERE tenant = 1 AND id < 3 AND EXISTS (SELECT 1 FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id) ORDER BY id
             900 899 | SELECT v.id FROM tickets k JOIN visits v ON v.tenant = k.tenant AND v.ticket = k.id WHERE k.tenant = 1 AND k.id = 1 ORDER BY v.id DESC LIMIT 2
+            1 401 | SELECT v.id FROM visits v JOIN tickets k ON v.tenant = k.tenant AND v.ticket = k.id WHERE k.tenant = 1 AND k.id = 1 AND k.state = 'done' ORDER BY v.id LIMIT 2
             1 2 3 | SELECT id FROM tickets k WHERE tenant = 1 AND EXISTS (SELECT 1 FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id AND v.day = DATE '2026-01-01') ORDER BY id
             1 1 | SELECT n.tenant FROM tickets k JOIN notes n ON n.tenant = k.tenant AND n.ticket = k.id WHERE k.tenant = 1 LIMIT 2
             """;
