@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes that are known, those first that are to be asked first: of the own zone, then those that were named. For one writer at a time. */
@@ -30,6 +32,9 @@ final class Neighbourhood {
     /** The advertised addresses at which another server answers, as behind a tunnel. They get no request. */
     private final Set<NodeClient> strangers = new HashSet<>();
 
+    /** The advertised addresses at which nobody has answered a probe yet. They get no request either. */
+    private final Set<NodeClient> unheard = ConcurrentHashMap.newKeySet();
+
     private String cluster = "";
     private volatile List<NodeClient> order;
     private volatile Map<String, NodeClient> byOwnAddress = Map.of();
@@ -42,6 +47,11 @@ final class Neighbourhood {
 
     List<NodeClient> order() {
         return order;
+    }
+
+    /** The nodes that get heartbeats: those that get requests, and those that have yet to answer. */
+    List<NodeClient> watched() {
+        return Stream.concat(order.stream(), unheard.stream()).distinct().toList();
     }
 
     List<NodeClient> named() {
@@ -78,6 +88,7 @@ final class Neighbourhood {
             if (!isNamed(address) && !found.containsKey(address) && found.size() < MOST_FOUND) {
                 NodeClient node = making.apply(address);
                 found.put(address, node);
+                unheard.add(node);
                 unconfirmed.add(node);
             }
             all().stream().filter(node -> isAt(node, address)).forEach(node -> zones.put(node, other.zone()));
@@ -89,7 +100,8 @@ final class Neighbourhood {
     /** Notes what has answered at the address of a node, and returns whether it may get requests. The URL's own nodes always may. */
     boolean admit(NodeClient node, Introduction introduction) {
         boolean isStranger = !named.contains(node) && introduction.isOutside(cluster);
-        if (isStranger ? strangers.add(node) : strangers.remove(node)) {
+        boolean hasChanged = isStranger ? strangers.add(node) : strangers.remove(node);
+        if (unheard.remove(node) || hasChanged) {
             publish();
         }
         return !isStranger;
@@ -101,7 +113,7 @@ final class Neighbourhood {
         found.forEach((address, node) -> addressed.put(address.toString(), node));
         aliases.forEach((node, address) ->
                 addressed.merge(address.toString(), node, (one, other) -> named.contains(one) ? one : other));
-        addressed.values().removeAll(strangers);
+        addressed.values().removeIf(node -> !getsRequests(node));
         byOwnAddress = addressed;
     }
 
@@ -109,6 +121,10 @@ final class Neighbourhood {
     @Nullable
     NodeClient forSessions(String address) {
         return zone.isEmpty() ? byOwnAddress.get(address) : null;
+    }
+
+    private boolean getsRequests(NodeClient node) {
+        return !strangers.contains(node) && !unheard.contains(node);
     }
 
     private boolean isNamed(HostAndPort address) {
@@ -119,7 +135,7 @@ final class Neighbourhood {
         List<NodeClient> all = new ArrayList<>(named);
         found.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(Comparator.comparing(HostAndPort::toString)))
-                .filter(entry -> !isNamed(entry.getKey()) && !strangers.contains(entry.getValue()))
+                .filter(entry -> !isNamed(entry.getKey()) && getsRequests(entry.getValue()))
                 .forEach(entry -> all.add(entry.getValue()));
         if (zone.isEmpty()) {
             return List.copyOf(all);

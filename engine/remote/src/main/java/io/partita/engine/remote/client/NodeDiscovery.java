@@ -83,7 +83,7 @@ final class NodeDiscovery implements AutoCloseable {
 
     private @Nullable Duration beat() {
         long now = nanoTime.getAsLong();
-        List<NodeClient> nodes = neighbourhood.order();
+        List<NodeClient> nodes = neighbourhood.watched();
         if (nodes.stream().anyMatch(node -> node.liveness().isAsked())) {
             lastRequest = now;
         }

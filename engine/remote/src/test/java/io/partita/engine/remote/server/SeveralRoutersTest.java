@@ -5,6 +5,7 @@ import static io.partita.engine.api.contract.Samples.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.sun.net.httpserver.HttpServer;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.contract.Samples;
@@ -171,6 +172,27 @@ final class SeveralRoutersTest {
             routers.forEach(Router::close);
             assertThat(failure(zoned::listTables).code()).isEqualTo(ErrorCode.UNAVAILABLE);
             assertThat(stranger.answers).hasValue(0);
+        }
+    }
+
+    @Test
+    void anAdvertisedAddressGetsOnlyProbesUntilItAnswersOne() throws IOException {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        HttpServer mute = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        mute.createContext("/", exchange -> {
+            paths.add(exchange.getRequestURI().getPath());
+            exchange.close();
+        });
+        mute.start();
+        places.add(new RouterAddress("d", "127.0.0.1:" + mute.getAddress().getPort(), "ours"));
+        try (ItemStore store =
+                store(new Cluster("", true, DEFAULT_SILENCE), routers.get(0).address())) {
+            await(() -> asked(store, routers.get(0)) > 0 && paths.size() > 1);
+            routers.forEach(Router::close);
+            assertThat(failure(store::listTables).code()).isEqualTo(ErrorCode.UNAVAILABLE);
+            assertThat(paths).containsOnly("/routers");
+        } finally {
+            mute.stop(0);
         }
     }
 
