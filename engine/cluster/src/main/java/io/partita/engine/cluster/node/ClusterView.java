@@ -98,6 +98,9 @@ final class ClusterView implements CatalogSource, Metadata {
             return elsewhere;
         }
         Catalog here = own.replica().catalog();
+        if (here.version() > elsewhere.version()) {
+            remember(own);
+        }
         return here.version() >= elsewhere.version() ? here : elsewhere;
     }
 
@@ -109,7 +112,15 @@ final class ClusterView implements CatalogSource, Metadata {
             return elsewhere;
         }
         ClusterState here = own.replica().cluster();
+        if (here.version() > elsewhere.version()) {
+            remember(own);
+        }
         return here.version() >= elsewhere.version() ? here : elsewhere;
+    }
+
+    /** The replica can leave this process at any moment, and the view must not go back then. */
+    private void remember(ConsensusGroup own) {
+        learn(new ClusterKnowledge(own.replica().cluster(), own.replica().catalog()));
     }
 
     /** Somebody else has told this process what it knows. */
@@ -128,6 +139,7 @@ final class ClusterView implements CatalogSource, Metadata {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node has no replica of the metadata set");
         }
         own.readBarrier();
+        remember(own);
         return knowledge();
     }
 
@@ -250,6 +262,7 @@ final class ClusterView implements CatalogSource, Metadata {
         if (own != null) {
             try {
                 own.readBarrier();
+                remember(own);
                 return;
             } catch (StoreException e) {
                 // This replica may be one that does not belong to the set yet, or any more.
