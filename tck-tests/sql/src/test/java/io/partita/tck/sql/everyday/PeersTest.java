@@ -85,7 +85,10 @@ class PeersTest {
         assertThat(agreed).isGreaterThan(STATEMENTS / 2);
     }
 
-    /** Of the exceptions in {@code differences.md}, these statements meet the empty key, the scale of a parameter, and an error that no row needs. */
+    /**
+     * Of the exceptions in {@code differences.md}, these statements meet the empty key, the scale of a parameter, a fraction of a day, and
+     * an error that no row needs.
+     */
     private static boolean isListed(Drawn drawn, Effect ours, Effect theirs) {
         boolean hasFraction = drawn.parameters().stream()
                 .anyMatch(each -> each.parameter() instanceof BigDecimal number && number.scale() > 0);
@@ -94,6 +97,7 @@ class PeersTest {
         boolean isOfValue =
                 ours.refusal().matches("220(01|03|23) .*") || theirs.refusal().startsWith("22003");
         return ours.refusal().contains("empty")
+                || theirs.refusal().matches("42883 .*: (date [+-] numeric|numeric \\+ date)")
                 || (mayBeUnneeded && isOfValue)
                 || (hasFraction && ours.withoutZeros().agreesWith(theirs.withoutZeros()));
     }
