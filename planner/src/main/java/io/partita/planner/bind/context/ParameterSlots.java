@@ -2,6 +2,7 @@ package io.partita.planner.bind.context;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.dialect.RequiredType;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -132,6 +133,13 @@ public final class ParameterSlots {
                             known.keepsText(),
                             type,
                             known.conversion()));
+        }
+    }
+
+    /** Notes a conversion if a slot is that of a parameter, and has none yet. */
+    public void requireIfOpen(int slot, Position position, UnaryOperator<AttributeValue> conversion) {
+        if (slot < descriptions.size() && descriptions.get(slot).conversion() == null) {
+            require(new Expression.Parameter(slot, position), conversion);
         }
     }
 

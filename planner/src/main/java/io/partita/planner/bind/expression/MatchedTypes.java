@@ -1,6 +1,7 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
@@ -14,6 +15,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.Parameter;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +44,10 @@ public record MatchedTypes(ExpressionBinder expressions) {
         RequiredType common = common(values);
         if (common == null) {
             return values;
-        } else if (common.family() == TypeFamily.TEXT && values.stream().anyMatch(this::isTimeParameter) && holds()) {
+        } else if (common.family() == TypeFamily.TEXT
+                && !common.isUuid()
+                && values.stream().anyMatch(this::isTimeParameter)
+                && holds()) {
             // A program that binds a time keeps times in this text.
             return values.stream()
                     .map(value -> value.isConstant() ? value : Conversions.castOf(value, SqlType.TIMESTAMP))
@@ -97,7 +103,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
         if (!expressions.types().areOfSqlTables(List.of(value))) {
             return value;
         }
-        RequiredType type = required(needed, false, "here");
+        RequiredType type = required(needed, false, "here").forComputing();
         TypeFamily own = family(value);
         if (needed == TypeFamily.NUMBER && own == TypeFamily.BOOLEAN) {
             refuse(written.position(), own, type);
@@ -126,19 +132,51 @@ public record MatchedTypes(ExpressionBinder expressions) {
         }
     }
 
-    /** The same for an expression, which may be a parameter. */
+    /** The same for an expression, which may be a parameter, or may choose among parameters and other values. */
     public void requireAssignable(Expression written, Scalar value, ColumnRule column) {
-        if (column.isSqlTime() && family(value) == TypeFamily.NUMBER) {
-            refuse(written, TypeFamily.NUMBER, timeFor(column));
-        } else if (column.isSqlTime() && written instanceof Expression.Parameter parameter && holds()) {
-            RequiredType time = timeFor(column);
-            expressions.binding().parameters().require(parameter, given -> {
-                if (given.type() == AttributeType.N) {
-                    throw time.refusal(TypeFamily.NUMBER);
-                }
-                return given;
-            });
+        if (!column.isSqlTime()) {
+            return;
         }
+        if (family(value) == TypeFamily.NUMBER) {
+            refuse(written, TypeFamily.NUMBER, timeFor(column));
+        } else if (written instanceof Expression.Parameter parameter && holds()) {
+            expressions
+                    .binding()
+                    .parameters()
+                    .requireIfOpen(parameter.index(), written.position(), refusingNumbers(column));
+        } else if (value instanceof Scalar.Argument argument && holds()) {
+            expressions
+                    .binding()
+                    .parameters()
+                    .requireIfOpen(argument.slot(), written.position(), refusingNumbers(column));
+        } else if (family(value) == null) {
+            choices(value).forEach(choice -> requireAssignable(written, choice, column));
+        }
+    }
+
+    private UnaryOperator<AttributeValue> refusingNumbers(ColumnRule column) {
+        RequiredType time = timeFor(column);
+        return given -> {
+            if (given.type() == AttributeType.N) {
+                throw time.refusal(TypeFamily.NUMBER);
+            }
+            return given;
+        };
+    }
+
+    /** The values of which CASE, COALESCE or NULLIF returns one. */
+    private static List<Scalar> choices(Scalar value) {
+        if (!(value instanceof Scalar.Call call && call.function() instanceof ScalarFunctions function)) {
+            return List.of();
+        }
+        return switch (function) {
+            case NULLIF -> call.operands().subList(0, 1);
+            case CASE, COALESCE ->
+                CommonType.resultPlaces(function, call.operands().size()).stream()
+                        .map(call.operands()::get)
+                        .toList();
+            default -> List.of();
+        };
     }
 
     private RequiredType timeFor(ColumnRule column) {
@@ -256,7 +294,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
 
     private RequiredType required(TypeFamily family, boolean isUuid, String place) {
         return new RequiredType(
-                family, isUuid, place, false, expressions.binding().has(Meaning.POSTGRESQL_TIMES));
+                family, isUuid, place, false, true, expressions.binding().has(Meaning.POSTGRESQL_TIMES));
     }
 
     private Scalar convertedIfTyped(Expression written, Scalar value, RequiredType type) {

@@ -199,6 +199,14 @@ final class InsertQueryBinder {
     }
 
     private void expectValue(Expression value, String attribute) {
+        if (value instanceof Expression.Parameter parameter) {
+            new ExpressionBinder(binding, null)
+                    .matched()
+                    .requireAssignable(
+                            value,
+                            new Scalar.Argument(parameter.index(), false),
+                            ColumnRules.of(put.table().definition()).of(attribute));
+        }
         if (put.table().holdsInstants(attribute)) {
             binding.parameters().expect(value, SqlType.TIMESTAMPTZ, attribute);
         } else if (value instanceof Expression.StringLiteral && binding.has(Meaning.STRICT_TYPES)) {

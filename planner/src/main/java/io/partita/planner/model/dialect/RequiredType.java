@@ -33,9 +33,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param place continues "is needed" in a message
  * @param spreads whether a list stands for its elements
+ * @param takesBoolean whether TRUE and FALSE serve as numbers
  * @param readsPostgresql whether the statement reads PostgreSQL's text of times and arrays
  */
-public record RequiredType(TypeFamily family, boolean isUuid, String place, boolean spreads, boolean readsPostgresql)
+public record RequiredType(
+        TypeFamily family, boolean isUuid, String place, boolean spreads, boolean takesBoolean, boolean readsPostgresql)
         implements ScalarFunction, UnaryOperator<AttributeValue> {
     private static final Pattern WITHOUT_DAY = Pattern.compile("\\d{4}(-\\d\\d?)?");
 
@@ -54,7 +56,12 @@ public record RequiredType(TypeFamily family, boolean isUuid, String place, bool
     }
 
     public RequiredType spreading() {
-        return new RequiredType(family, isUuid, place, true, readsPostgresql);
+        return new RequiredType(family, isUuid, place, true, takesBoolean, readsPostgresql);
+    }
+
+    /** TRUE equals 1, but is no number to compute with. */
+    public RequiredType forComputing() {
+        return new RequiredType(family, isUuid, place, spreads, false, readsPostgresql);
     }
 
     /** Whether a value needs no conversion, and is not refused. */
@@ -78,7 +85,9 @@ public record RequiredType(TypeFamily family, boolean isUuid, String place, bool
             return value;
         }
         boolean isFlag = value instanceof AttributeValue.NumberValue number && TextReadings.bool(number.text()) != null;
-        if (family == TypeFamily.NUMBER ? own == TypeFamily.BOOLEAN : family == TypeFamily.BOOLEAN && isFlag) {
+        if (family == TypeFamily.NUMBER
+                ? takesBoolean && own == TypeFamily.BOOLEAN
+                : family == TypeFamily.BOOLEAN && isFlag) {
             return Conversions.convert(value, family.widest(), Arguments.NONE);
         }
         throw refusal(own);
