@@ -24,9 +24,11 @@ import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The right sides of SET in SQL: any expression, and where it has one, a form in which the store makes its value. */
 final class AssignedValueBinder {
@@ -105,6 +107,17 @@ final class AssignedValueBinder {
                 : value;
     }
 
+    /** A number for a text column keeps the zeros with which it was written. Returns null for any other value or column. */
+    static @Nullable Scalar asSpelt(ExpressionBinder expressions, Expression written, ColumnRule column) {
+        return column.isSqlText()
+                        && written instanceof Expression.NumberLiteral number
+                        && expressions.binding().hasOnSqlTables(Meaning.MATCHED_TYPES)
+                        && expressions.bind(written) instanceof Scalar.Constant constant
+                ? new Scalar.Constant(
+                        constant.value(), null, ValueForm.decimal(number.value().scale()))
+                : null;
+    }
+
     private static boolean isUntyped(Expression written) {
         return written instanceof Expression.StringLiteral
                 || written instanceof Expression.Parameter
@@ -157,7 +170,9 @@ final class AssignedValueBinder {
 
     /** The same with arguments for the literals that the plan does not depend on. */
     private Scalar lifted(Expression expression, Scalar bound) {
-        if (bound instanceof Scalar.Constant constant && isPlain(expression)) {
+        if (bound instanceof Scalar.Constant constant
+                && isPlain(expression)
+                && asSpelt(expressions, expression, column) == null) {
             return expressions.binding().literals().liftable(constant.value(), expression.position());
         } else if (bound instanceof Scalar.Call call
                 && expression instanceof Arithmetic sum

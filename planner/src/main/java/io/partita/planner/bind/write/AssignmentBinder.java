@@ -252,7 +252,8 @@ final class AssignmentBinder {
 
     private Assignment set(Path path, Expression written, ExpressionBinder binder) {
         ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
-        Scalar value = value(written, binder);
+        Scalar spelt = AssignedValueBinder.asSpelt(binder, written, column);
+        Scalar value = spelt == null ? value(written, binder) : spelt;
         if (!path.isTopLevel()
                 && binding.has(Meaning.JSON_VALUES)
                 && binder.types().of(value) == SqlType.JSON) {

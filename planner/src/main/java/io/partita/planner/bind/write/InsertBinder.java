@@ -51,7 +51,6 @@ import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -358,15 +357,9 @@ public final class InsertBinder {
     /** An attribute to write, and where it is named. */
     private record InsertedColumn(String name, Position position) {}
 
-    /** A number for a text column keeps the zeros that it is written with. */
     private Scalar value(Expression written, ColumnRule column) {
-        return column.isSqlText()
-                        && written instanceof Expression.NumberLiteral number
-                        && binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
-                        && values.bind(written) instanceof Scalar.Constant constant
-                ? new Scalar.Constant(
-                        constant.value(), null, ValueForm.decimal(number.value().scale()))
-                : values.bindValue(written);
+        Scalar spelt = AssignedValueBinder.asSpelt(values, written, column);
+        return spelt == null ? values.bindValue(written) : spelt;
     }
 
     private Scalar item(List<InsertedColumn> columns, List<Expression> row, Position position) {

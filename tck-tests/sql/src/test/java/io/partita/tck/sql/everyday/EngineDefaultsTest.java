@@ -106,6 +106,28 @@ class EngineDefaultsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        UPDATE labels SET label = %s
+        UPDATE labels SET label = %s WHERE id = 1
+        UPDATE labels SET label = %s FROM labels AS other WHERE other.id = labels.id
+        INSERT INTO labels VALUES (1, NULL) ON CONFLICT (id) DO UPDATE SET label = %s
+        MERGE INTO labels USING (VALUES (1)) AS s (id) ON labels.id = s.id WHEN MATCHED THEN UPDATE SET label = %s
+        """)
+    void aNumberThatIsAssignedToTextKeepsItsZeros(String write) throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(
+                    connection,
+                    "CREATE TABLE labels (id INT PRIMARY KEY, label TEXT)",
+                    "INSERT INTO labels VALUES (1, NULL)");
+            for (String number : List.of("2.5", "2.50", "10", "10.0", "-0.10")) {
+                Answers.run(connection, write.formatted(number));
+                assertThat(Answers.attempt(connection, "SELECT label FROM labels"))
+                        .isEqualTo(number);
+            }
+        }
+    }
+
     @Test
     void resultsHaveTheirScaleAndTheirTypeOfNumber() throws SQLException {
         try (Connection connection = connect("");
