@@ -92,9 +92,10 @@ class PeersTest {
     private static boolean isListed(Drawn drawn, Effect ours, Effect theirs) {
         boolean hasFraction = drawn.parameters().stream()
                 .anyMatch(each -> each.parameter() instanceof BigDecimal number && number.scale() > 0);
-        boolean isFlag =
-                drawn.parameters().stream().anyMatch(each -> each.parameter().equals(BigDecimal.ONE))
-                        && theirs.refusal().matches("42804 .* types (numeric and boolean|boolean and numeric) .*");
+        boolean isFlag = drawn.parameters().stream()
+                        .anyMatch(each -> each.parameter() instanceof BigDecimal
+                                && each.literal().equals("1"))
+                && theirs.refusal().matches("42804 .* types (numeric and boolean|boolean and numeric) .*");
         boolean mayBeUnneeded =
                 drawn.text().matches(".* (AND|OR) .*") || theirs.rows().equals(List.of("0 rows"));
         boolean isOfValue =
