@@ -4,7 +4,7 @@
 
   <groupId>io.partita</groupId>
   <artifactId>partita</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Partita</name>
   <description>SQL and JDBC for DynamoDB-style storage: driver, query layer and engine.</description>

@@ -1,7 +1,7 @@
 # A server from the archive. Build with: mvn -Pquick package && docker build -t partita distribution
 FROM docker.io/library/eclipse-temurin:17-jre
 
-ARG VERSION=0.6.0
+ARG VERSION=0.7.0
 ADD target/partita-${VERSION}.tar.gz /opt/
 RUN ln -s /opt/partita-${VERSION}/bin/partita /usr/local/bin/partita \
     && useradd --uid 10001 --user-group --create-home partita \
