@@ -28,7 +28,7 @@ public enum ConnectionProperty {
     MANNER("manner", "sql", "sql|partiql|postgresql", "The old name of dialect."),
     EDITION(
             "edition",
-            "1",
+            "3",
             "1|2|3",
             "Each edition replaces some harmful meanings of statements. New programs should choose 3."),
     UNKNOWN_NAMES(
