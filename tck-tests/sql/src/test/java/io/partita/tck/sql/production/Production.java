@@ -31,7 +31,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /**
  * A new durable server or cluster with users, in processes of its own. It changes even a small table online, as it would a large one.
- * {@code -Dproduction.release=0.5.0} runs a release in the place of this build.
+ * {@code -Dproduction.release=0.6.0} runs a release in the place of this build.
  */
 public final class Production implements AutoCloseable {
     private static final String RELEASE = System.getProperty("production.release", "");
@@ -71,7 +71,6 @@ public final class Production implements AutoCloseable {
                     "--data=" + folder.resolve("data" + i),
                     "--archive=" + folder.resolve("archive"),
                     credentials,
-                    "--edition=2",
                     "--pg-port=" + (i == 0 ? postgresqlPort : FreePorts.one())));
             processes.add(new ServingProcess(FreePorts.one(), folder.resolve(i + ".log"), arguments));
         }
