@@ -39,7 +39,7 @@ public enum Prelude {
         this.ofTransaction = ofTransaction;
     }
 
-    /** Connects to a URL of edition 1 that has a property. Only the prelude itself runs in edition 2. */
+    /** Connects to a URL that has a property. */
     public Connection connect(String url) throws SQLException {
         Connection connection = DriverManager.getConnection(url + properties);
         TwoConnections.run(connection, ofConnection.toArray(String[]::new));
@@ -83,9 +83,7 @@ public enum Prelude {
 
         private void play() throws SQLException {
             hasBegun = true;
-            TwoConnections.run(connection, "SET partita.edition = 2");
             TwoConnections.run(connection, ofTransaction.toArray(String[]::new));
-            TwoConnections.run(connection, "SET partita.edition = 1");
         }
     }
 }
