@@ -61,7 +61,7 @@ class ReferenceTablesTest {
     private static Map<String, String> options(CommandSpec command) {
         Map<String, String> options = new TreeMap<>();
         for (OptionSpec option : command.options()) {
-            if (!option.usageHelp() && !option.versionHelp()) {
+            if (!option.usageHelp() && !option.versionHelp() && !option.hidden()) {
                 options.put(option.longestName(), Objects.requireNonNullElse(option.defaultValue(), ""));
             }
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The statements of the pages run, in a database of edition 3 for each page.
+ * The statements of the pages run, in a new database for each page.
  *
  * <p>Comments that begin with {@code -->} say what a statement answers: its rows, or the SQLSTATE that it fails with.
  */
@@ -37,7 +37,7 @@ class SqlExamplesTest {
     @ParameterizedTest
     @MethodSource("pages")
     void answerAsThePageSays(Page page) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?edition=3")) {
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:")) {
             for (Example example : page.examples()) {
                 if (isSql(example)) {
                     List<String> last = execute(connection, page, example);
