@@ -21,6 +21,7 @@ import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -133,7 +133,6 @@ class DataDirectoryTest {
         try (Connection connection =
                 DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("settings"))) {
             PartitaConnection own = connection.unwrap(PartitaConnection.class);
-            assertThat(own.getProperty(ConnectionProperty.EDITION)).isEqualTo("3");
             assertThat(own.getProperty(ConnectionProperty.DIALECT)).isEqualTo("postgresql");
             assertThat(own.getProperty(ConnectionProperty.TIME_ZONE)).isEqualTo("Asia/Tokyo");
         }
@@ -187,7 +186,7 @@ class DataDirectoryTest {
     @Test
     void withACommitThatIsHalfFolded() throws Exception {
         Released.unpack("forks.tgz", directory);
-        String url = "jdbc:partita:file:" + directory.resolve("forks") + "?edition=2";
+        String url = "jdbc:partita:file:" + directory.resolve("forks");
         String numbers =
                 "(SELECT n AS id FROM changed WHERE note IS NOT NULL UNION ALL SELECT n FROM created) AS numbers";
         assertThat(ids(url, numbers)).containsExactlyInAnyOrder(3, 5, 12, 13, 16, 24);
@@ -240,6 +239,11 @@ class DataDirectoryTest {
     }
 
     private static void checkConverted(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            // So that a query may name the dropped column.
+            statement.execute("ALTER TABLE orders SET (columns = 'open')");
+        }
         assertThat(ids(url, "orders WHERE city = 7 AND paid = 1 AND \"note\" IS MISSING"))
                 .containsExactlyInAnyOrder(7, 507, 1_007);
         assertThat(ids(url, "orders WHERE paid IS NULL")).containsExactly(1);
@@ -368,6 +372,20 @@ class DataDirectoryTest {
         }
     }
 
+    /** The command {@code partita cluster demo} of 0.1.0 has written it. */
+    @Test
+    @Tag("extended")
+    void ofADemoCluster() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("demo.tgz", List.of(7100, 7103, 7106));
+            try (Connection connection = DriverManager.getConnection(cluster.url())) {
+                ReleasedRows rows = new ReleasedRows(connection);
+                rows.check();
+                rows.use();
+            }
+        }
+    }
+
     @Test
     @Tag("extended")
     void ofAClusterOfThreeNodes() throws Exception {
@@ -384,7 +402,7 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
     void ofOneProcessGivesTheAnswersOfItsRelease(String release) throws Exception {
         Released.unpack(release + "/file.tgz", directory);
         checkAnswers(release, "jdbc:partita:file:" + directory.resolve("file"), Map.of());
@@ -399,7 +417,12 @@ class DataDirectoryTest {
         try (PartitaProcess server =
                 PartitaProcess.start(directory, List.of(), "server", "--data=" + directory.resolve("srv"))) {
             server.awaitReady();
-            checkAnswers(release, server.url(), Map.of("user", key, "password", secret));
+            Map<String, String> user = Map.of("user", key, "password", secret);
+            if (release.equals("0.6.0")) {
+                // It was killed directly after a large commit, and during a migration.
+                checkFile("0.6.0/answers-server.txt", server.url(), "", user);
+            }
+            checkAnswers(release, server.url(), user);
         }
     }
 
@@ -413,8 +436,27 @@ class DataDirectoryTest {
         }
     }
 
+    /** The cluster keeps its users, of whom one may only read. The keys were made for this test alone. */
+    @Test
+    @Tag("cluster")
+    void ofAClusterWithUsersGivesTheAnswersOfItsRelease() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("0.6.0/cluster.tgz", List.of(8223, 8226, 8229));
+            checkFile(
+                    "0.6.0/answers-reader.txt",
+                    cluster.url(),
+                    "",
+                    Map.of("user", "PTKALTBADMBTEEKJJTPZ", "password", "KIRInNh4ADUdVdj2/XmFkhyG8LHLEMZvwrctcP5F"));
+            checkAnswers(
+                    "0.6.0",
+                    cluster.url(),
+                    Map.of("user", "PTKAKIC7SUQEPXESMCAW", "password", "ltSdnQYa60lwOEEZKT2nq3e8kgrS3p+h5H/fMna7"));
+        }
+    }
+
     static Stream<Arguments> releasesOfServers() {
         return Stream.of(
+                        Arguments.of("0.6.0", "PTKAWRC3H6VAY5C5P3GY", "AFf3ydjsQzVILDoGkqQCYASUJ0pVkW1siWmFj7Sy"),
                         Arguments.of("0.5.0", "PTKAAEUWXV67Q27XLKQS", "YhB+jeOKhrpUwqFQv3tAEaBbVcJdo4xMffjw31vE"),
                         Arguments.of("0.4.0", "PTKAI2CZ3KR6UUME3MUP", "V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"),
                         Arguments.of("0.3.0", "PTKAGQDZEX3RVQUPDYPR", "GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E"),
@@ -423,23 +465,27 @@ class DataDirectoryTest {
     }
 
     private static void checkAnswers(String release, String url, Map<String, String> credentials) throws Exception {
+        // The release 0.6.0 has stored the dialects of its databases.
+        String dialect = switch (release) {
+            case "0.2.0", "0.3.0" -> "&dialect=sql";
+            case "0.4.0", "0.5.0" -> "&dialect=postgresql";
+            default -> "";
+        };
+        String trial = release + "/answers-trial.txt";
+        if (Files.exists(Released.file(trial))) {
+            checkFile(trial, url, "&database=trial" + dialect, credentials);
+        }
+        checkFile(release + "/answers.txt", url, dialect, credentials);
+    }
+
+    /** @param options of the URL, each after an ampersand */
+    private static void checkFile(String file, String url, String options, Map<String, String> credentials)
+            throws Exception {
         Properties properties = new Properties();
         properties.putAll(credentials);
-        Map<String, String> files = switch (release) {
-            case "0.5.0" ->
-                Map.of(
-                        "answers.txt",
-                        "dialect=postgresql&edition=2",
-                        "answers-trial.txt",
-                        "dialect=postgresql&edition=2&database=trial");
-            case "0.4.0" -> Map.of("answers.txt", "dialect=postgresql");
-            default -> Map.of("answers.txt", "dialect=sql");
-        };
-        for (String file : new TreeSet<>(files.keySet()).descendingSet()) {
-            try (Connection connection =
-                    DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + files.get(file), properties)) {
-                ReleasedAnswers.check(release + "/" + file, connection);
-            }
+        String whole = url + (url.contains("?") ? options : options.replaceFirst("&", "?"));
+        try (Connection connection = DriverManager.getConnection(whole, properties)) {
+            ReleasedAnswers.checkStored(file, connection);
         }
     }
 }

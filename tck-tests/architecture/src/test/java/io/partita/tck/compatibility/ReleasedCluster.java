@@ -45,7 +45,10 @@ final class ReleasedCluster implements AutoCloseable {
         startNodes(address, ports, advertised, List.of("-Djdk.net.hosts.file=" + hosts));
     }
 
-    /** Starts nodes that know each other at fixed ports of 127.0.0.1. Skips the test if another program has one. */
+    /**
+     * Starts nodes that know each other at fixed ports of 127.0.0.1, with their users if the archive has some. Skips the test if another
+     * program has one of the ports.
+     */
     void startAt(String archive, List<Integer> ports) throws IOException, InterruptedException {
         Prerequisite.require(
                 areFree("127.0.0.1", ports.stream().flatMapToInt(port -> IntStream.range(port, port + PORTS))),
@@ -62,6 +65,7 @@ final class ReleasedCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         String join = String.join(",", advertised);
         for (int i = 0; i < NAMES.size(); i++) {
+            Path users = directory.resolve("clu").resolve("users-" + NAMES.get(i));
             nodes.add(PartitaProcess.start(
                     directory,
                     javaOptions,
@@ -72,7 +76,7 @@ final class ReleasedCluster implements AutoCloseable {
                     "--listen=" + address + ":" + ports.get(i),
                     "--advertise=" + advertised.get(i),
                     "--join=" + join,
-                    "--no-auth"));
+                    Files.exists(users) ? "--credentials=" + users : "--no-auth"));
         }
         for (PartitaProcess node : nodes) {
             node.awaitReady();
