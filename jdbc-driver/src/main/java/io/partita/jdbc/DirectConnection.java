@@ -77,19 +77,14 @@ public final class DirectConnection implements AutoCloseable {
         return new PartitaDriver().connectBeside((SessionConnection) open.unwrap(PartitaConnection.class), database);
     }
 
-    /**
-     * Connects to a workspace of this process, which has the table prefix of the settings.
-     *
-     * @param lender as {@link StoreLease#of} takes it
-     */
-    public static DirectConnection to(
-            UserWorkspace workspace, ConnectionSettings settings, DatabaseSettings stored, @Nullable StoreLease lender)
+    /** Connects to a workspace of this process, which has the table prefix of the settings. */
+    public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings, DatabaseSettings stored)
             throws SQLException {
         DirectConnection direct = new DirectConnection(SessionConnection.open(
                 new DatabaseDefaults(
                         new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
                         stored),
-                StoreLease.of(workspace, settings.prefix(), lender),
+                StoreLease.of(workspace, settings.prefix()),
                 System::nanoTime));
         // Its client has no way to resolve a commit, so only a network between this process and the items needs a
         // token.

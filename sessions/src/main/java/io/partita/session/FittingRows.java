@@ -33,7 +33,6 @@ final class FittingRows {
         } else if (isOwned) {
             return Math.min(items, VERY_MANY);
         } else if (!execution.options().draftsDefinitions(store)
-                || store.awaitsForks()
                 || !writing.write().assigned().isEmpty()) {
             return items;
         }

@@ -1,7 +1,6 @@
 package io.partita.session;
 
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.Draft;
@@ -66,7 +65,6 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
             case NOT_SUPPORTED, SPILL_EXCEEDED, SPILL_FAILED, MEMORY_EXCEEDED, TRANSACTION_TOO_LARGE -> true;
             default ->
                 failure.isDenial()
-                        || lacksForks(failure)
                         || (failure.getCause() instanceof StoreException cause
                                 && cause.code() == ErrorCode.STORAGE_FULL);
         };
@@ -81,11 +79,6 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
         } finally {
             own.discard();
         }
-    }
-
-    /** Whether a statement has changed nothing because the engine is too old for its draft. */
-    public static boolean lacksForks(QueryException failure) {
-        return failure.getCause() instanceof StoreException cause && cause.refusalReason() == RefusalReason.NO_FORKS;
     }
 
     /** Whether a statement is never written in parts, so that it has written nothing if it proves too large. */

@@ -8,7 +8,6 @@ import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.planner.QueryEngine;
-import io.partita.session.client.DefinitionMark;
 import io.partita.session.client.SessionSource;
 import java.time.Duration;
 import java.util.Map;
@@ -20,8 +19,6 @@ final class OpenStore {
     private final ItemStore items;
     private final Map<Layer, QueryEngine> engines = new ConcurrentHashMap<>();
     private final Map<CacheOptions, Cache> caches = new ConcurrentHashMap<>();
-
-    private final DefinitionMark lastDefinition = new DefinitionMark();
 
     private final Map<String, DatabaseSettings> lastSettings = new ConcurrentHashMap<>();
 
@@ -55,13 +52,6 @@ final class OpenStore {
         });
     }
 
-    /** Empties a cache, if there is one. */
-    void clear(@Nullable CacheOptions cache) {
-        if (cache != null) {
-            caches.get(cache).clear(false);
-        }
-    }
-
     /** While a server is away, further connections still open, with what it has answered last. */
     DatabaseSettings settings(String prefix) {
         try {
@@ -81,7 +71,7 @@ final class OpenStore {
     @Nullable
     SessionSource sessions(String prefix, Duration silence, Duration request) {
         return items instanceof SessionDialler dialler && dialler.mayHaveSessions()
-                ? new SessionSource(dialler, prefix, silence, request, System::nanoTime, lastDefinition)
+                ? new SessionSource(dialler, prefix, silence, request, System::nanoTime)
                 : null;
     }
 

@@ -7,15 +7,12 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
 import io.partita.session.LocalSession;
 import io.partita.session.SqlSession;
-import io.partita.session.client.BorrowedSession;
 import io.partita.session.client.RemoteSession;
 import io.partita.session.client.SessionSource;
 import io.partita.session.service.UserWorkspace;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /** One connection's share of an open store. Safe to share between threads. */
 public final class StoreLease implements AutoCloseable {
@@ -23,7 +20,7 @@ public final class StoreLease implements AutoCloseable {
     private final Runnable release;
     private final AtomicInteger holders;
     private final AtomicBoolean released = new AtomicBoolean();
-    private volatile @Nullable OpenStore lender;
+
     private volatile DatabaseSettings stored = DatabaseSettings.OF_OTHER_STORE;
 
     StoreLease(OpenStore store, Runnable release) {
@@ -37,17 +34,9 @@ public final class StoreLease implements AutoCloseable {
         this.release = release;
     }
 
-    /**
-     * A share of a workspace in a server, which stays open after it.
-     *
-     * @param lender the same cluster from outside, whose nodes of release 0.5.0 run the drafts; or null. It is closed with the share
-     */
-    public static StoreLease of(UserWorkspace workspace, String prefix, @Nullable StoreLease lender) {
-        StoreLease lease = new StoreLease(
-                new OpenStore(workspace.store(), prefix, workspace.engine()),
-                lender == null ? () -> {} : lender::close);
-        lease.lender = lender == null ? null : lender.store;
-        return lease;
+    /** A share of a workspace in a server, which stays open after it. */
+    public static StoreLease of(UserWorkspace workspace, String prefix) {
+        return new StoreLease(new OpenStore(workspace.store(), prefix, workspace.engine()), () -> {});
     }
 
     public ItemStore items() {
@@ -94,22 +83,18 @@ public final class StoreLease implements AutoCloseable {
         boolean runsHere = execution.equals("driver")
                 || (execution.equals("auto") && setsRetries)
                 || settings.cache() != null
-                || isPaced
-                || lender != null;
-        SessionSource source = Objects.requireNonNullElse(lender, store)
-                .sessions(
-                        settings.prefix(),
-                        Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
-                        Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
+                || isPaced;
+        SessionSource source = store.sessions(
+                settings.prefix(),
+                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
+                Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
         RemoteSession remote = source == null || runsHere ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
-                    "execution=server got no session. That needs jdbc:partita:// without cache, proxy or writeUnitsPerSecond, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
+                    "execution=server got no session. That needs jdbc:partita:// without cache, proxy or writeUnitsPerSecond, a valid key, and a server with room for a session; execution=auto works without one");
         }
-        if (source != null && runsHere && !isPaced && items().capabilities().awaitsForks()) {
-            return new BorrowedSession(source, local, () -> store.clear(settings.cache()));
-        }
+
         return remote == null ? local : remote;
     }
 

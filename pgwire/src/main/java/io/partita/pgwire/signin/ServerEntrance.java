@@ -38,18 +38,17 @@ public final class ServerEntrance implements Entrance {
     private final SessionHost host;
     private final ConnectionSettings settings;
     private final Map<String, String> fallback;
-    private final OtherNodes others;
+
     private final Scram scram = new Scram();
 
     /** @param settings as {@link #settings} gives them */
     public ServerEntrance(SessionHost host, ConnectionSettings settings) {
-        this(host, settings, Map.of(), OtherNodes.NONE);
+        this(host, settings, Map.of());
     }
 
     /** @param fallback the values for a database that stores none */
-    public ServerEntrance(
-            SessionHost host, ConnectionSettings settings, Map<String, String> fallback, OtherNodes others) {
-        this.others = others;
+    public ServerEntrance(SessionHost host, ConnectionSettings settings, Map<String, String> fallback) {
+
         this.fallback = Map.copyOf(fallback);
         this.host = host;
         this.settings = settings;
@@ -98,8 +97,7 @@ public final class ServerEntrance implements Entrance {
                 DirectConnection.to(
                         workspace,
                         own,
-                        workspace.store().databaseSettings(own.prefix()).orElse(fallback),
-                        workspace.store().capabilities().awaitsForks() ? others.lease(host, name, holder) : null),
+                        workspace.store().databaseSettings(own.prefix()).orElse(fallback)),
                 new SessionOrigin(
                         Objects.requireNonNullElse(user.name(), ""),
                         Objects.requireNonNullElse(user.name(), name),

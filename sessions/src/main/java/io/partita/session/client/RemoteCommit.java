@@ -40,9 +40,7 @@ record RemoteCommit(
                 }
             }
         } finally {
-            if (held.isWork()) {
-                session.mayHaveCommitted();
-            }
+
             if (hasDefinitions) {
                 session.engine().catalog().invalidateAll();
             }

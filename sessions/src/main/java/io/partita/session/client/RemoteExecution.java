@@ -31,7 +31,7 @@ final class RemoteExecution {
         // A result that the server has closed has no effects there.
         if (now.tally().requests() >= known.tally().requests()) {
             execution.add(now.tally().since(known.tally()));
-            execution.billed(now.allReadUnits() - known.allReadUnits(), now.allWriteUnits() - known.allWriteUnits());
+            execution.billed(now.readUnits() - known.readUnits(), now.writeUnits() - known.writeUnits());
             for (Execution.Warning warning : known.warnings()) {
                 if (!now.warnings().contains(warning)) {
                     execution.withdraw(warning);

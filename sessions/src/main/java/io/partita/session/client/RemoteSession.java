@@ -40,8 +40,6 @@ public final class RemoteSession implements SqlSession {
 
     private final SessionSource source;
     private final LocalSession local;
-    private final List<Protocol> protocols;
-    private final Runnable afterCommit;
 
     /** It is held during waits for the network. A monitor would pin a virtual thread to its carrier before Java 24. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -54,13 +52,7 @@ public final class RemoteSession implements SqlSession {
     record Answered(SessionChannel channel, Reply reply) {}
 
     public RemoteSession(SessionSource source, LocalSession local) {
-        this(source, local, Protocol.NEWEST_FIRST, () -> {});
-    }
 
-    /** @param protocols those to ask for if no node of release 0.5.0 gives a session. Such a node comes first, because only it runs drafts */
-    RemoteSession(SessionSource source, LocalSession local, List<Protocol> protocols, Runnable afterCommit) {
-        this.afterCommit = afterCommit;
-        this.protocols = protocols;
         this.source = source;
         this.local = local;
         this.nextDial = source.nanoTime().getAsLong();
@@ -88,12 +80,8 @@ public final class RemoteSession implements SqlSession {
 
     private @Nullable SessionChannel dial(CallLimit limit) {
         try {
-            SessionLink older = limit.apply(() -> source.dialler()
-                    .dialOlder(Protocol.withJournals().name(), Protocol.newest().name(), source.tablePrefix()));
-            if (older != null) {
-                return new SessionChannel(older, Protocol.withJournals(), source);
-            }
-            for (Protocol protocol : protocols) {
+
+            for (Protocol protocol : Protocol.NEWEST_FIRST) {
                 SessionLink link = limit.apply(() -> source.dialler().dial(protocol.name(), source.tablePrefix()));
                 if (link != null) {
                     return new SessionChannel(link, protocol, source);
@@ -147,9 +135,7 @@ public final class RemoteSession implements SqlSession {
             isLocal = answered == null || isUnwritten(plan, answered.reply());
             return result.apply(isLocal ? null : new RemoteExecution(answered.channel(), execution, answered.reply()));
         } finally {
-            if (effect == StatementEffect.DEFINES) {
-                source.definition().advance();
-            }
+
             // The catalog of this process still describes statements and tables.
             if (!isLocal && effect == StatementEffect.DEFINES) {
                 local.engine().catalog().invalidateAll();
@@ -171,10 +157,6 @@ public final class RemoteSession implements SqlSession {
 
     QueryEngine engine() {
         return local.engine();
-    }
-
-    void mayHaveCommitted() {
-        afterCommit.run();
     }
 
     void wrote(String table, long items) {
@@ -199,7 +181,7 @@ public final class RemoteSession implements SqlSession {
                         execution.settings(),
                         execution.loadRows()),
                 mode,
-                source.definition().get());
+                0);
     }
 
     /**

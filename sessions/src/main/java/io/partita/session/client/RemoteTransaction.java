@@ -223,7 +223,7 @@ final class RemoteTransaction implements SessionTransaction {
                                     .steer(RequestToken.unique(UUID.fromString(token))
                                             .text())),
                             imitation != null,
-                            sparesLocks && bound.canSpareLocks());
+                            sparesLocks);
         } finally {
             lock.unlock();
         }

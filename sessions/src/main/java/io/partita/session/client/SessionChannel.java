@@ -112,10 +112,6 @@ final class SessionChannel {
         return standing.home();
     }
 
-    boolean canSpareLocks() {
-        return messages.canSpareLocks();
-    }
-
     private @Nullable SessionFrame frameIfFits(SessionRequest request) {
         try {
             return messages.of(request);

@@ -14,12 +14,7 @@ import java.util.function.LongSupplier;
  * @param request the time-out of a request, which bounds that
  */
 public record SessionSource(
-        SessionDialler dialler,
-        String tablePrefix,
-        Duration silence,
-        Duration request,
-        LongSupplier nanoTime,
-        DefinitionMark definition) {
+        SessionDialler dialler, String tablePrefix, Duration silence, Duration request, LongSupplier nanoTime) {
     Duration silence(boolean isOfOnlyNode) {
         return Collections.min(List.of(request, isOfOnlyNode ? Cluster.silenceOfOnlyNode(silence) : silence));
     }

@@ -1,8 +1,5 @@
 package io.partita.session.service;
 
-import io.partita.engine.api.Capabilities;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.table.DatabaseHome;
@@ -79,10 +76,7 @@ final class SessionState {
         try {
             return reply(perform(messages.request(frame, this::makeRoom)));
         } catch (QueryException failure) {
-            // After a few farewells, a driver of 0.5.0 runs the statement itself.
-            return LocalSession.lacksForks(failure) && messages.peerWritesJournals() && isEmpty()
-                    ? Messages.farewell(RefusalTexts.NO_FORKS)
-                    : failed(failure);
+            return failed(failure);
         } catch (StoreException failure) {
             return failed(QueryException.of(failure));
         } catch (StackOverflowError tooDeep) {
@@ -185,10 +179,7 @@ final class SessionState {
 
     private Payload execute(SessionRequest.Execute request) {
         PreparedQuery.Source source = granted(request.source());
-        if (isLeftToDriver(request)) {
-            throw new StoreException(
-                    ErrorCode.UNAVAILABLE, "This node takes transactions of edition 2 when all nodes are upgraded");
-        }
+
         entry.follow(request.settings().shown());
         ServedStatement statement = watched(source.options(), request.settings());
 
@@ -200,17 +191,6 @@ final class SessionState {
                                 : source.prepareIn(workspace.engine()),
                         request,
                         statement));
-    }
-
-    /** During an upgrade, only a driver of 0.5.0 itself can run its drafts. It takes a transaction over if the node seems unavailable at its start. */
-    private boolean isLeftToDriver(SessionRequest.Execute request) {
-        if (!request.mode().inTransaction() || transaction.held() != Reply.Held.NOTHING) {
-            return false;
-        }
-        Capabilities store = workspace.engine().catalog().capabilities();
-        return store.awaitsForks()
-                && messages.peerWritesJournals()
-                && request.source().options().draftsDefinitions(store);
     }
 
     private ServedStatement watched(SessionOptions options, SessionRequest.Settings settings) {

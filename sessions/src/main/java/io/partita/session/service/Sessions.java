@@ -8,6 +8,7 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.registry.SessionOrigin;
 import io.partita.session.registry.SessionRegistry;
 import io.partita.session.wire.Messages;
+import io.partita.session.wire.OutdatedDrivers;
 import io.partita.session.wire.Protocol;
 import java.time.Duration;
 import java.util.Comparator;
@@ -69,11 +70,17 @@ public final class Sessions implements SessionService {
 
     @Override
     public boolean speaks(String protocol) {
-        return Protocol.named(protocol).isPresent();
+        return Protocol.named(protocol).isPresent() || OutdatedDrivers.speak(protocol);
     }
 
     @Override
     public synchronized @Nullable Listener open(String protocol, User user, String tablePrefix, Client client) {
+        if (OutdatedDrivers.speak(protocol)) {
+            // A driver of 0.6.0 also asks for these revisions, after it has found no room.
+            return hasRoom(user, key(user, tablePrefix))
+                    ? new RefusedSession(client, OutdatedDrivers.refusal(protocol), workers)
+                    : null;
+        }
         Messages messages = new Messages(Protocol.named(protocol).orElseThrow());
         Shared shared = place(user, tablePrefix);
         if (shared == null) {
@@ -124,8 +131,12 @@ public final class Sessions implements SessionService {
         return limits.granted(asked);
     }
 
+    private static Object key(User user, String tablePrefix) {
+        return List.of(user.identity(), tablePrefix);
+    }
+
     private @Nullable Shared place(User user, String tablePrefix) {
-        Object key = List.of(user.identity(), tablePrefix);
+        Object key = key(user, tablePrefix);
         return hasRoom(user, key)
                 ? workspaces.computeIfAbsent(
                         key,

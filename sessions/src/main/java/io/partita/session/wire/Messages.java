@@ -1,7 +1,6 @@
 package io.partita.session.wire;
 
 import io.partita.engine.api.session.SessionFrame;
-import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -38,11 +37,6 @@ public final class Messages {
         this.ofReplies = protocol.replies.recentParts(8 << 10);
     }
 
-    /** Whether a commit can leave locks to the next transaction. */
-    public boolean canSpareLocks() {
-        return !protocol.isFirst();
-    }
-
     public static SessionFrame signal(byte type) {
         return new SessionFrame(type, new byte[0]);
     }
@@ -61,15 +55,7 @@ public final class Messages {
      * @throws QueryException LIMIT_EXCEEDED if no server takes it, and NOT_SUPPORTED if it needs a later revision
      */
     public SessionFrame of(SessionRequest request) {
-        PreparedQuery.Source source = request instanceof SessionRequest.Execute execute
-                ? execute.source()
-                : request instanceof SessionRequest.Explain explain ? explain.source() : null;
-        if (source != null && source.options().edition() > protocol.newestEdition()) {
-            throw new QueryException(
-                    QueryErrorCode.NOT_SUPPORTED,
-                    "the server of this session has no edition "
-                            + source.options().edition() + "; upgrade all nodes");
-        }
+
         byte[] body = protocol.requests.write(request, ofRequests);
         if (body.length > SessionFrame.MAX_REQUEST_BYTES) {
             throw new QueryException(
@@ -110,10 +96,5 @@ public final class Messages {
 
     public Execution.Progress progress(SessionFrame frame) {
         return protocol.reports.read(frame.body(), protocol.reports.recentParts(0), count -> {});
-    }
-
-    /** Whether the other side is of release 0.5.0. */
-    public boolean peerWritesJournals() {
-        return protocol.equals(Protocol.withJournals());
     }
 }

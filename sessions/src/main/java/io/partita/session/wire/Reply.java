@@ -16,7 +16,7 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
     /**
      * What the execution has done so far beside its result.
      *
-     * @param definition the mark of the definition that the request has executed, or 0
+     * @param definition has a place in the messages of revision 4, but no reader
      * @param readUnits with those of samples and checks, which the tally lacks
      */
     public record Effects(
@@ -29,15 +29,6 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
             double writeUnits) {
         public static final Effects NONE =
                 new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0, List.of(), 0, 0);
-
-        /** An older server reports only its tally. */
-        public double allReadUnits() {
-            return Math.max(readUnits, tally.consumed().readUnits());
-        }
-
-        public double allWriteUnits() {
-            return Math.max(writeUnits, tally.consumed().writeUnits());
-        }
     }
 
     /**

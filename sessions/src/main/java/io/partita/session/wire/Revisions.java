@@ -23,35 +23,31 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
-import java.util.List;
 
 /**
- * The messages of every revision of the protocol. A released revision never changes. A new component, constant or case
+ * The messages of the revisions that this release speaks. A released revision never changes. A new component, constant or case
  * belongs to the next revision: append a call of {@link Layout#adding} for it.
  */
 final class Revisions {
-    /** The revision of release 0.4.0, which was the first with sessions. */
-    static final int FIRST = 2;
+    /** The revision of the oldest release that works beside this one. */
+    static final int OLDEST = 4;
 
-    /** The first revision whose servers have edition 3. Earlier ones would take it for edition 2. */
-    static final int THIRD_EDITION = 4;
-
-    static final Layout LAYOUT = Layout.from(FIRST)
-            .with(SessionRequest.class, "Close Commit Discard Execute Explain Fetch Restore Save")
+    static final Layout LAYOUT = Layout.from(OLDEST)
+            .with(SessionRequest.class, "Close Commit Discard Execute Explain Fetch Restore Save Outline")
             .with(SessionRequest.Close.class, "result")
-            .with(SessionRequest.Commit.class, "token options")
+            .with(SessionRequest.Commit.class, "token options sparesLocks")
             .with(SessionOptions.class, """
                 dialect scanPolicy scanLimitUnits scanPreviewItems scanSegments scanUnitsPerSecond maxReadUnits
                 consistentReads maxIntermediateBytes user unknownNames transactions hidesExpired throttling work
-                pushesDown isInUtc
+                pushesDown isInUtc edition temporaryViews temporarySchema
                 """)
             .with(SessionOptions.Dialect.class, "SQL PARTIQL POSTGRESQL")
-            .with(SessionOptions.ScanPolicy.class, "REJECT WARN ALLOW")
+            .with(SessionOptions.ScanPolicy.class, "REJECT WARN ALLOW AUTO")
             .with(SessionOptions.UnknownNames.class, "AUTO WARN ERROR")
             .with(TransactionOptions.class, "hasAmazonLimits atomicStatements lockTimeout snapshotAge locksWrites")
             .with(TransactionOptions.AtomicStatements.class, "AUTO TRUE ALWAYS FALSE")
             .with(ThrottleOptions.class, "ofSingle ofMany")
-            .with(WorkLimits.class, "maxSpillBytes maxRecursionDepth isCostFixed")
+            .with(WorkLimits.class, "maxSpillBytes maxRecursionDepth isCostFixed maxWriteBytes maxWriteUnits")
             .with(SessionRequest.Discard.class, "")
             .with(SessionRequest.Execute.class, "source parameters isBatch settings mode definition")
             .with(PreparedQuery.Source.class, "text options returned times")
@@ -59,7 +55,7 @@ final class Revisions {
                 STRING NUMBER INTEGER BIGINT DOUBLE BOOLEAN BINARY DATE TIME TIMESTAMP LOCAL_TIMESTAMP
                 TIMESTAMPTZ INTERVAL MAP JSON LIST STRING_SET NUMBER_SET BINARY_SET ANY
                 """)
-            .with(SessionRequest.Settings.class, "maxRows fetchSize timeZone drawn shown")
+            .with(SessionRequest.Settings.class, "maxRows fetchSize timeZone drawn shown loadRows")
             .with(DrawnNumbers.Values.class, "bySequence last")
             .with(SessionRequest.Mode.class, "inTransaction isolation isReadOnly")
             .with(Isolation.class, "READ_COMMITTED SERIALIZABLE")
@@ -68,24 +64,25 @@ final class Revisions {
             .with(SessionRequest.Restore.class, "position")
             .with(SessionRequest.Save.class, "mode position")
             .with(Reply.class, "payload effects standing")
-            .with(Payload.class, "Committed Count Done Each Explained Failed Rows")
+            .with(Payload.class, "Committed Count Done Each Explained Failed Rows Outline")
             .with(Payload.Committed.class, "tables")
             .with(Payload.Count.class, "items")
             .with(Payload.Done.class, "")
             .with(Payload.Each.class, "results")
             .with(Payload.Explained.class, "plan")
             .with(Payload.Failed.class, "failure")
-            .with(Failure.class, "code message position storeCode storeMessage state")
+            .with(Failure.class, "code message position storeCode storeMessage state constraint")
             .with(QueryErrorCode.class, """
                 SYNTAX NOT_SUPPORTED_YET NOT_SUPPORTED UNKNOWN_TABLE UNKNOWN_INDEX UNKNOWN_COLUMN AMBIGUOUS_NAME
                 DUPLICATE_TABLE DUPLICATE_OBJECT GENERATED_COLUMN WRONG_OBJECT INVALID_DEFINITION
                 UNKNOWN_FUNCTION TYPE_MISMATCH INVALID_STATEMENT PARAMETER_MISMATCH MORE_THAN_ONE_ROW
                 INVALID_VALUE INVALID_TEXT INVALID_LABEL NUMBER_OUT_OF_RANGE DIVISION_BY_ZERO VALUE_TOO_LARGE
-                NULL_KEY DUPLICATE_KEY FOREIGN_KEY_VIOLATION CHECK_VIOLATION DEPENDENT_OBJECTS
-                SEQUENCE_EXHAUSTED NOTHING_DRAWN CONDITION_FAILED LIMIT_EXCEEDED SCAN_REFUSED BUDGET_EXCEEDED
-                MEMORY_EXCEEDED SPILL_EXCEEDED SPILL_FAILED RECURSION_TOO_DEEP TOO_COMPLEX TRANSACTION_TOO_LARGE
+                NULL_KEY DUPLICATE_KEY FOREIGN_KEY_VIOLATION CHECK_VIOLATION DEPENDENT_OBJECTS SEQUENCE_EXHAUSTED
+                NOTHING_DRAWN CONDITION_FAILED LIMIT_EXCEEDED SCAN_REFUSED BUDGET_EXCEEDED MEMORY_EXCEEDED
+                SPILL_EXCEEDED SPILL_FAILED RECURSION_TOO_DEEP TOO_COMPLEX TRANSACTION_TOO_LARGE
                 TRANSACTION_REFUSED TRANSACTION_CONFLICT DEADLOCK LOCK_NOT_AVAILABLE OUTCOME_UNKNOWN CANCELLED
-                TIMED_OUT SESSION_CLOSED STORE
+                TIMED_OUT SESSION_CLOSED STORE OUTSIDE_OF_VIEW WRONG_STATE TERMINATED IDLE_TRANSACTION
+                UNKNOWN_DATABASE DUPLICATE_DATABASE OBJECT_IN_USE WRITE_BUDGET_EXCEEDED
                 """)
             .with(Position.class, "line column offset length")
             .with(ErrorCode.class, """
@@ -106,56 +103,27 @@ final class Revisions {
             .with(ColumnDescription.class, "label type table attribute isSampled members source isRequired origin form")
             .with(ColumnDescription.Members.class, "table isKey")
             .with(ColumnDescription.Source.class, "view name")
-            .with(ValueOrigin.class, "UNKNOWN JSON_MEMBER VECTOR_TEXT CHAR_CAST NUMBERS_AND_LITERALS")
+            .with(ValueOrigin.class, "UNKNOWN JSON_MEMBER VECTOR_TEXT CHAR_CAST NUMBERS_AND_LITERALS SQL_TABLE")
             .with(ValueForm.class, "type size enumType element catalog")
             .with(EnumType.class, "name labels")
-            .with(CatalogForm.class, "REGCLASS REGTYPE REGPROC REGNAMESPACE VECTOR")
-            .with(Reply.Effects.class, "tally warnings drawn definition")
+            .with(CatalogForm.class, """
+                REGCLASS REGTYPE REGPROC REGNAMESPACE VECTOR REGROLE REGPROCEDURE REGOPER REGOPERATOR
+                """)
+            .with(Reply.Effects.class, "tally warnings drawn definition settingCalls readUnits writeUnits")
             .with(Execution.Tally.class, "consumed requests itemsRead itemsReturned")
             .with(Consumed.class, "readUnits writeUnits indexes saved")
-            .with(Consumed.IndexUnits.class, "index readUnits writeUnits")
+            .with(Consumed.IndexUnits.class, "index readUnits writeUnits vectorBytes")
             .with(Consumed.Saved.class, "hits readUnits")
             .with(Execution.Warning.class, "sqlState message")
-            .with(Reply.Standing.class, "held openResults isEmpty")
-            .with(Reply.Held.class, "NOTHING STATE WORK")
+            .with(Reply.Standing.class, "held openResults isEmpty home")
+            .with(Reply.Held.class, "NOTHING STATE WORK DRAFT")
             .with(Execution.Progress.class, "task rows total")
-            .adding(3, SessionOptions.class, "edition", 1)
-            .adding(3, CatalogForm.class, "REGROLE", CatalogForm.REGPROC)
-            .adding(3, CatalogForm.class, "REGPROCEDURE", CatalogForm.REGPROC)
-            .adding(3, CatalogForm.class, "REGOPER", CatalogForm.REGPROC)
-            .adding(3, CatalogForm.class, "REGOPERATOR", CatalogForm.REGPROC)
-            .adding(3, QueryErrorCode.class, "OUTSIDE_OF_VIEW", QueryErrorCode.CHECK_VIOLATION)
-            .adding(3, SessionOptions.class, "temporaryViews", List.of())
-            .adding(3, SessionOptions.class, "temporarySchema", "")
             .with(TemporaryView.class, "name columns query isOfFile")
-            .adding(3, QueryErrorCode.class, "WRONG_STATE", QueryErrorCode.NOTHING_DRAWN)
-            .adding(3, QueryErrorCode.class, "TERMINATED", QueryErrorCode.CANCELLED)
-            .adding(3, QueryErrorCode.class, "IDLE_TRANSACTION", QueryErrorCode.CANCELLED)
-            .adding(3, QueryErrorCode.class, "UNKNOWN_DATABASE", QueryErrorCode.UNKNOWN_INDEX)
-            .adding(3, QueryErrorCode.class, "DUPLICATE_DATABASE", QueryErrorCode.DUPLICATE_OBJECT)
-            .adding(3, QueryErrorCode.class, "OBJECT_IN_USE", QueryErrorCode.INVALID_STATEMENT)
-            .adding(3, Reply.Effects.class, "settingCalls", List.of())
             .with(SettingCall.class, "name value isLocal")
-            .adding(3, WorkLimits.class, "maxWriteBytes", 0L)
-            .adding(3, Reply.Held.class, "DRAFT", Reply.Held.WORK)
-            .adding(3, SessionRequest.Commit.class, "sparesLocks", false)
-            .adding(3, SessionRequest.class, "Outline", null)
             .with(SessionRequest.Outline.class, "")
-            .adding(3, Payload.class, "Outline", null)
             .with(Payload.Outline.class, "catalog")
-            .adding(3, Failure.class, "constraint", null)
-            .with(BrokenConstraint.class, "name table parts duplicate")
-            .adding(4, Reply.Standing.class, "home", DatabaseHome.NONE)
-            .with(DatabaseHome.class, "leader position homes")
-            .adding(4, BrokenConstraint.class, "detail", "")
-            .adding(4, SessionRequest.Settings.class, "loadRows", 0L)
-            .adding(4, WorkLimits.class, "maxWriteUnits", 0L)
-            .adding(4, QueryErrorCode.class, "WRITE_BUDGET_EXCEEDED", QueryErrorCode.BUDGET_EXCEEDED)
-            .adding(4, Consumed.IndexUnits.class, "vectorBytes", 0.0)
-            .adding(4, Reply.Effects.class, "readUnits", 0.0)
-            .adding(4, Reply.Effects.class, "writeUnits", 0.0)
-            .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)
-            .adding(4, SessionOptions.ScanPolicy.class, "AUTO", SessionOptions.ScanPolicy.REJECT);
+            .with(BrokenConstraint.class, "name table parts duplicate detail")
+            .with(DatabaseHome.class, "leader position homes");
 
     private Revisions() {}
 }

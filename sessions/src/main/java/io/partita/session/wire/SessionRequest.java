@@ -17,7 +17,7 @@ public sealed interface SessionRequest {
      * Executes a statement. The server finds the plan by the text, so a prepared statement has no state there.
      *
      * @param parameters one list, or one for each entry of a batch
-     * @param definition the mark of the last definition that the client's process has executed at any node, or 0
+     * @param definition has a place in the messages of revision 4, but no reader
      */
     record Execute(
             PreparedQuery.Source source,

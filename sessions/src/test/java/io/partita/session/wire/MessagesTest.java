@@ -60,7 +60,7 @@ class MessagesTest {
         return new SessionRequest.Execute(
                 new PreparedQuery.Source(
                         "SELECT ?",
-                        SessionOptions.DEFAULT.withMaxIntermediateBytes(256 << 20),
+                        SessionOptions.DEFAULT.withEdition(3).withMaxIntermediateBytes(256 << 20),
                         List.of("k"),
                         Map.of(0, SqlType.DATE)),
                 List.of(values),
@@ -162,14 +162,5 @@ class MessagesTest {
         assertThatThrownBy(() -> new Messages(Protocol.newest())
                         .of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
                 .hasMessageContaining("send less");
-    }
-
-    @Test
-    void aSessionOfAnOlderNodeGetsNoStatementOfEditionThree() {
-        SessionRequest request = new SessionRequest.Explain(
-                new PreparedQuery.Source("SELECT 1", SessionOptions.DEFAULT.withEdition(3), List.of(), Map.of()),
-                List.of());
-        Messages older = new Messages(Protocol.named("partita-session/3").orElseThrow());
-        assertThatThrownBy(() -> older.of(request)).hasMessageContaining("has no edition 3");
     }
 }

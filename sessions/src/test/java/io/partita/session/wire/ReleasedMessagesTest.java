@@ -18,14 +18,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each released revision keeps its name, its layout and its bytes. Its release has written the frames. */
+/** Each released revision that this release speaks keeps its name, its layout and its bytes. Its release has written the frames. */
 class ReleasedMessagesTest {
 
     private static final List<Class<?>> TYPES =
             List.copyOf(Revisions.LAYOUT.types().keySet());
 
     @ParameterizedTest
-    @CsvSource({"2, partita-session/2-8f026b5d-3614-38d7-876e-c3025f757909", "3, partita-session/3"})
+    @CsvSource("4, partita-session/4")
     void itsFramesKeepTheirMeaning(int revision, String name) throws IOException {
         Messages messages = new Messages(Protocol.named(name).orElseThrow());
         assertThat(messages.request(frame(revision, "request"), count -> {}))
@@ -44,7 +44,7 @@ class ReleasedMessagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3})
+    @ValueSource(ints = 4)
     void itsMembersKeepTheirOrderAndTheirTypes(int revision) throws IOException, NoSuchMethodException {
         List<String> lines = new ArrayList<>();
         for (Class<?> type : TYPES) {

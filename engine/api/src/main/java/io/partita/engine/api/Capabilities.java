@@ -1,5 +1,6 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 
@@ -20,7 +21,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param snapshots whether several reads can see one state
  * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
- * @param featureLevel that Partita's engine is known to have reached; 0 for any other endpoint
+ * @param featureLevel that Partita's engine had when it was asked; 0 for any other endpoint
  * @param besideItems whether the caller is a session of a single server, which has all items in its process
  */
 public record Capabilities(
@@ -40,73 +41,6 @@ public record Capabilities(
         boolean besideItems) {
     /** The most writes that share a sync in an engine that {@linkplain #hasItemsInProcess is in this process}. */
     public static final int WRITES_PER_SYNC = 2_500;
-
-    private static final int GATE_LEVEL = 4;
-    private static final int ORDERED_KEYS_LEVEL = 4;
-    private static final int FORKS_LEVEL = 6;
-
-    /** The capabilities of an endpoint that reports no feature level. */
-    public Capabilities(
-            String endpoint,
-            boolean indexProjection,
-            boolean declaredColumns,
-            boolean transactions,
-            boolean tableChanges,
-            boolean asynchronous,
-            int maxBatchWrite,
-            TransactionLimit transactionLimit,
-            boolean consistentIndexes,
-            Snapshot.Support snapshots,
-            boolean reductions,
-            boolean spacesExpiryChanges,
-            boolean orderedKeys,
-            boolean besideItems) {
-        this(
-                endpoint,
-                indexProjection,
-                declaredColumns,
-                transactions,
-                tableChanges,
-                asynchronous,
-                maxBatchWrite,
-                transactionLimit,
-                consistentIndexes,
-                snapshots,
-                reductions,
-                spacesExpiryChanges,
-                orderedKeys ? ORDERED_KEYS_LEVEL : 0,
-                besideItems);
-    }
-
-    /** The capabilities of an endpoint that changes a time to live at any time. */
-    public Capabilities(
-            String endpoint,
-            boolean indexProjection,
-            boolean declaredColumns,
-            boolean transactions,
-            boolean tableChanges,
-            boolean asynchronous,
-            int maxBatchWrite,
-            TransactionLimit transactionLimit,
-            boolean consistentIndexes,
-            Snapshot.Support snapshots,
-            boolean reductions) {
-        this(
-                endpoint,
-                indexProjection,
-                declaredColumns,
-                transactions,
-                tableChanges,
-                asynchronous,
-                maxBatchWrite,
-                transactionLimit,
-                consistentIndexes,
-                snapshots,
-                reductions,
-                false,
-                false,
-                false);
-    }
 
     /** The capabilities of an endpoint that has none of Partita's extensions. */
     public Capabilities(
@@ -128,12 +62,20 @@ public record Capabilities(
                 TransactionLimit.AMAZON,
                 false,
                 Snapshot.Support.NONE,
+                false,
+                false,
+                0,
                 false);
     }
 
-    /** The same with Partita's extensions. */
-    public Capabilities extended(
-            TransactionLimit limit, boolean readsIndexesConsistently, Snapshot.Support support, boolean reduces) {
+    /** The capabilities of Partita's engine for a caller in its process. */
+    public static Capabilities ofEngine(Snapshot.Support snapshots, int featureLevel) {
+        return new Capabilities("Partita", true, true, true, true, true, BatchWriteRequest.MAX_WRITES)
+                .withEngine(TransactionLimit.PARTITA, snapshots, featureLevel);
+    }
+
+    /** The same for an endpoint that has Partita's engine behind it. */
+    public Capabilities withEngine(TransactionLimit limit, Snapshot.Support support, int level) {
         return new Capabilities(
                 endpoint,
                 indexProjection,
@@ -143,11 +85,11 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 limit,
-                readsIndexesConsistently,
+                true,
                 support,
-                reduces,
+                true,
                 spacesExpiryChanges,
-                featureLevel,
+                level,
                 besideItems);
     }
 
@@ -166,28 +108,6 @@ public record Capabilities(
                 reductions,
                 areSpaced,
                 featureLevel,
-                besideItems);
-    }
-
-    public Capabilities withOrderedKeys(boolean areOffered) {
-        return atFeatureLevel(areOffered ? Math.max(featureLevel, ORDERED_KEYS_LEVEL) : 0);
-    }
-
-    public Capabilities atFeatureLevel(int level) {
-        return new Capabilities(
-                endpoint,
-                indexProjection,
-                declaredColumns,
-                transactions,
-                tableChanges,
-                asynchronous,
-                maxBatchWrite,
-                transactionLimit,
-                consistentIndexes,
-                snapshots,
-                reductions,
-                spacesExpiryChanges,
-                level,
                 besideItems);
     }
 
@@ -229,19 +149,19 @@ public record Capabilities(
                 besideItems);
     }
 
+    /** Whether Partita's engine has the tables. A cache node before Amazon is a Partita server without it. */
+    public boolean hasEngine() {
+        return featureLevel > 0;
+    }
+
     /** Whether the store keeps the rules of tables for all clients. */
     public boolean hasGate() {
-        return featureLevel >= GATE_LEVEL;
+        return hasEngine();
     }
 
     /** Whether new tables and global indexes may have ordered keys. */
     public boolean orderedKeys() {
-        return featureLevel >= ORDERED_KEYS_LEVEL;
-    }
-
-    /** Whether the store is an engine of release 0.4.0 or 0.5.0, or still has such a node. Only the code of 0.5.0 can run a draft there. */
-    public boolean awaitsForks() {
-        return hasGate() && featureLevel < FORKS_LEVEL;
+        return hasEngine();
     }
 
     /** Whether a commit crosses a network. Only then is it ever repeated, and needs a token to happen once. */

@@ -2,7 +2,6 @@ package io.partita.engine.api;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import org.jspecify.annotations.Nullable;
 
 /** Opens stores of some kinds of location; found with {@link java.util.ServiceLoader}. */
 public interface ItemStoreProvider {
@@ -26,10 +25,5 @@ public interface ItemStoreProvider {
      */
     default ItemStore openReadOnly(StoreLocation.Directory location) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, "This provider does not open " + location.path());
-    }
-
-    /** Returns null. Partita no longer calls it, and it stays for the providers that were written against release 0.5.0. */
-    default @Nullable ItemStore openScratch() {
-        return null;
     }
 }

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.OldestPeer;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -28,7 +29,6 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.Snapshot;
-import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.tck.fixtures.Eventually;
@@ -147,18 +147,7 @@ final class CacheTest {
                         new ForwardingStore(slow) {
                             @Override
                             public Capabilities capabilities() {
-                                return new Capabilities(
-                                        "a cluster",
-                                        true,
-                                        true,
-                                        true,
-                                        true,
-                                        true,
-                                        25,
-                                        TransactionLimit.PARTITA,
-                                        true,
-                                        Snapshot.Support.DISTRIBUTED,
-                                        false);
+                                return Capabilities.ofEngine(Snapshot.Support.DISTRIBUTED, OldestPeer.FEATURE_LEVEL);
                             }
                         },
                         CacheOptions.DEFAULT)

@@ -353,11 +353,6 @@ final class RemoteStore implements ItemStore, SessionDialler {
     }
 
     @Override
-    public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
-        return probe.awaitsForks() ? nodes.dialOlder(protocol, newer, tablePrefix) : null;
-    }
-
-    @Override
     public Capabilities capabilities() {
         return probe.get();
     }

@@ -260,22 +260,18 @@ final class TableDraft {
         return keyOrder == KeyOrder.STORE || keyOrder == KeyOrder.INDEX;
     }
 
-    /** An ordered table proves it for a cluster that has been upgraded since this client connected. */
     boolean storeOrdersKeys() {
-        return binding.catalog().capabilities().orderedKeys()
-                || (before != null && Ordering.isDefaultOfIndexes(before.definition()));
+        return binding.catalog().capabilities().orderedKeys();
     }
 
     long globalIndexes() {
         return indexes.stream().filter(IndexDefinition::isGlobal).count();
     }
 
-    /** A node of release 0.5.0 would refuse every later change of a table beyond Amazon's limit. */
     int mostIndexes() {
         Capabilities store = binding.catalog().capabilities();
         return binding.has(Meaning.MANY_INDEXES)
                         && store.hasGate()
-                        && !store.awaitsForks()
                         && !binding.options().transactions().hasAmazonLimits()
                 ? TableValidation.mostGlobalIndexes(options)
                 : TableValidation.MAX_GLOBAL_INDEXES;

@@ -64,7 +64,7 @@ final class TableOptions {
                 throw Refusal.invalid(
                         "constraints = 'always' needs Partita's engine of release 0.4.0 on every node, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
                         option.position());
-            } else if (name.equals(PlacementOption.NAME) && (!store.hasGate() || store.awaitsForks())) {
+            } else if (name.equals(PlacementOption.NAME) && !store.hasGate()) {
                 throw Refusal.invalid(
                         "placement needs Partita's engine of release 0.6.0 on every node; leave the option out",
                         option.position());

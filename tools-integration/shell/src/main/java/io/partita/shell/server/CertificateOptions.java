@@ -3,7 +3,6 @@ package io.partita.shell.server;
 import io.partita.engine.server.http.Certificates;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -25,11 +24,6 @@ final class CertificateOptions {
 
     boolean areGiven() {
         return certificate != null;
-    }
-
-    /** The properties with which a driver reaches the servers that share this certificate, or its signer. */
-    Map<String, String> ofDriver() {
-        return certificate == null ? Map.of() : Map.of("tls", "true", "trustStore", certificate.toString());
     }
 
     /** Null if the server answers over plain HTTP. */

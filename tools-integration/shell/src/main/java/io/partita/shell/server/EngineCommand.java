@@ -192,7 +192,7 @@ abstract class EngineCommand extends ServingCommand {
         if (server.sessions() != null && server.sessions().service().registry() instanceof SessionRegistry registry) {
             new SessionMetrics(metrics()).register(registry);
         }
-        PostgresqlListener listener = postgresql.open(server, options, otherNodes());
+        PostgresqlListener listener = postgresql.open(server, options);
         return listener == null
                 ? List.of()
                 : List.of(postgresql.greeting(closeAtStop(listener), options.authentication() != Authentication.NONE));

@@ -9,7 +9,6 @@ import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.pgwire.ListenerLimits;
 import io.partita.pgwire.PostgresqlListener;
 import io.partita.pgwire.setting.CostRules;
-import io.partita.pgwire.signin.OtherNodes;
 import io.partita.pgwire.signin.ServerEntrance;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,7 +84,7 @@ final class PostgresqlOptions {
 
     /** Opens the port beside that of a server. Returns null if none was asked for. */
     @Nullable
-    PostgresqlListener open(PartitaServer server, ServerOptions options, OtherNodes others) throws IOException {
+    PostgresqlListener open(PartitaServer server, ServerOptions options) throws IOException {
         Certificates certificates = options.certificates();
         return port == null
                 ? null
@@ -93,10 +92,7 @@ final class PostgresqlOptions {
                         new InetSocketAddress(options.address().getAddress(), port),
                         new PostgresqlListener.Options(
                                 new ServerEntrance(
-                                        Objects.requireNonNull(server.sessions()),
-                                        settings,
-                                        edition.ofNewDatabase(),
-                                        others),
+                                        Objects.requireNonNull(server.sessions()), settings, edition.ofNewDatabase()),
                                 new CostRules(allowsLoosening, unitsPerHour, "--pg-", System::nanoTime),
                                 certificates == null ? null : certificates::secure,
                                 ListenerLimits.DEFAULT));

@@ -23,7 +23,6 @@ import io.partita.engine.server.protocol.AllowedOrigins;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.protocol.RouterAddress;
-import io.partita.pgwire.signin.OtherNodes;
 import io.partita.shell.options.AccountOption;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -37,10 +36,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -229,17 +225,6 @@ abstract class ServingCommand implements Callable<Integer> {
     /** Who answers clients of the same store, this process first; empty if it is alone. */
     List<RouterAddress> routers() {
         return List.of();
-    }
-
-    final OtherNodes otherNodes() {
-        Map<String, String> properties = new HashMap<>(certificates.ofDriver());
-        properties.put("region", region);
-        return new OtherNodes(
-                () -> routers().stream()
-                        .map(RouterAddress::address)
-                        .takeWhile(Objects::nonNull)
-                        .toList(),
-                properties);
     }
 
     /** Where clients reach this process, or null if that is not known before it listens. */

@@ -26,8 +26,7 @@ public enum RefusalReason {
     EMPTY_BINARY_KEY(emptyKey("binary")),
     ITEM_TOO_LARGE("Item size "),
     TRANSACTION_TOO_LARGE("A transaction has ", "The items of a transaction have "),
-    /** A draft has not begun, because the server or a node is too old for forks. */
-    NO_FORKS(ErrorCode.NOT_SUPPORTED, Pattern.quote(RefusalTexts.NO_FORKS)),
+
     /** Something else passes a limit: a document, an expression, a definition or a message. */
     TOO_LARGE(
             "Nesting Levels have exceeded",

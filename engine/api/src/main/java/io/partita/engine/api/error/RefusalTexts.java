@@ -4,9 +4,6 @@ package io.partita.engine.api.error;
 public final class RefusalTexts {
     public static final String ITEM_TWICE = "Transaction request cannot include multiple operations on one item";
 
-    public static final String NO_FORKS =
-            "Definitions in a transaction, and writes beyond the size of one commit, need release 0.6.0 on the server or on all nodes, or a session at one of release 0.5.0; finish the upgrade, connect to such a server or node without proxy, cache node or writeUnitsPerSecond, or send each definition by itself and fewer rows at a time";
-
     /** Begins the refusal of a guard or link to a user who may use only some rows of its table. */
     public static final String FORBIDDEN_ROW = "The value belongs to a row that the user may not use";
 

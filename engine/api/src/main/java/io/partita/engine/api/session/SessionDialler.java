@@ -17,15 +17,6 @@ public interface SessionDialler {
     @Nullable
     SessionLink dial(String protocol, String tablePrefix);
 
-    /**
-     * Opens a session at a node that refuses a newer protocol.
-     *
-     * @return null if there is no such node, or if the engine has forks
-     */
-    default @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
-        return null;
-    }
-
     /** Lets the sessions of a database move to the leader of its home, as soon as they hold nothing. It sends nothing. */
     default void prefer(String tablePrefix, DatabaseHome home) {}
 }

@@ -279,9 +279,10 @@ public final class RemoteBackups implements Backups {
                             text(answer, "message"));
                 }
             }
-        } catch (StoreException older) {
-            if (older.code() != ErrorCode.NOT_SUPPORTED) {
-                throw older;
+        } catch (StoreException failure) {
+            // A cache node knows nothing of backups.
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
             }
         }
     }

@@ -181,25 +181,6 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    /** Asks each node once, until one gives a session of a protocol and none of a newer one. */
-    public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
-        List<NodeClient> all = neighbourhood.order();
-        for (NodeClient each : all) {
-            BooleanSupplier isWanted = () -> all.size() == 1 || each.liveness().isWanted(AVOIDANCE.toNanos());
-            SessionLink link = !isWanted.getAsBoolean()
-                    ? null
-                    : atOnce(each, node -> {
-                        try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
-                            return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
-                        }
-                    });
-            if (link != null) {
-                return link;
-            }
-        }
-        return null;
-    }
-
     private @Nullable SessionLink handshake(
             NodeClient node, String protocol, String tablePrefix, BooleanSupplier isPreferred) {
         return node.direct() == null

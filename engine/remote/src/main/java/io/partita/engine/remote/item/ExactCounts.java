@@ -1,7 +1,5 @@
 package io.partita.engine.remote.item;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
@@ -21,7 +19,6 @@ public final class ExactCounts {
 
     private final Nodes nodes;
     private final EndpointProbe probe;
-    private volatile boolean refused;
 
     public ExactCounts(Nodes nodes, EndpointProbe probe) {
         this.nodes = nodes;
@@ -30,28 +27,19 @@ public final class ExactCounts {
 
     /** The number of items of a table or index, if the endpoint keeps it; in a snapshot unless that is null. */
     public OptionalLong count(String table, @Nullable String index, boolean consistent, @Nullable Snapshot snapshot) {
-        if (refused || !probe.isPartita()) {
+        if (!probe.isPartita()) {
             return OptionalLong.empty();
         }
-        try {
-            byte[] body = body(table, index, consistent);
-            TableDescription counted = nodes.call(
-                            CallEffect.READ,
-                            table,
-                            client -> client.describeTable(request -> request.tableName(table)
-                                    .overrideConfiguration(
-                                            OtherTarget.own("CountItems", body).andThen(OtherTarget.in(snapshot)))))
-                    .table();
-            Long items = counted == null ? null : counted.itemCount();
-            return items == null ? OptionalLong.empty() : OptionalLong.of(items);
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
-                throw failure;
-            }
-            // An older server, which is not asked again.
-            refused = true;
-            return OptionalLong.empty();
-        }
+        byte[] body = body(table, index, consistent);
+        TableDescription counted = nodes.call(
+                        CallEffect.READ,
+                        table,
+                        client -> client.describeTable(request -> request.tableName(table)
+                                .overrideConfiguration(
+                                        OtherTarget.own("CountItems", body).andThen(OtherTarget.in(snapshot)))))
+                .table();
+        Long items = counted == null ? null : counted.itemCount();
+        return items == null ? OptionalLong.empty() : OptionalLong.of(items);
     }
 
     private static byte[] body(String table, @Nullable String index, boolean consistent) {

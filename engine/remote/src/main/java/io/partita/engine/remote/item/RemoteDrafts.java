@@ -4,7 +4,6 @@ import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
@@ -23,8 +22,7 @@ public record RemoteDrafts(Nodes nodes, EndpointProbe probe, KnownKeys knownKeys
     public DraftAnswer answer(DraftRequest request) {
         if (!probe.isPartita()) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, probe.get().endpoint() + " has no forks of tables");
-        } else if (probe.awaitsForks()) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_FORKS);
+
         } else if (request.step() == DraftRequest.Step.MERGE || request.step() == DraftRequest.Step.END) {
             knownKeys.forgetForks(request.draft());
         }

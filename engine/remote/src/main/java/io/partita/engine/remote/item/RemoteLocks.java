@@ -13,7 +13,7 @@ import java.util.Base64;
 
 /** Asks the queues of locks at a Partita server: {@code Partita_20261101.LockItems}. */
 public record RemoteLocks(Nodes nodes, EndpointProbe probe) {
-    /** An older server refuses the operation as NOT_SUPPORTED, too. */
+
     public LockAnswer answer(LockRequest request) {
         if (!probe.isPartita()) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, probe.get().endpoint() + " has no queues of locks");

@@ -1,8 +1,6 @@
 package io.partita.engine.remote.item;
 
 import io.partita.engine.api.answer.EncodedPage;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.Reduction;
@@ -27,7 +25,6 @@ import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -53,9 +50,7 @@ public final class RemotePageReads {
     }
 
     public Page query(QueryRequest request) {
-        return read(
-                request.options(),
-                options -> knownKeys.call(request.table(), shape -> query(request.withOptions(options), shape)));
+        return knownKeys.call(request.table(), shape -> query(request, shape));
     }
 
     private Page query(QueryRequest request, Shape shape) {
@@ -100,10 +95,7 @@ public final class RemotePageReads {
     }
 
     public Page scan(ScanRequest request) {
-        return read(request.options(), options -> scanOnce(request.withOptions(options)));
-    }
 
-    private Page scanOnce(ScanRequest request) {
         ReadOptions options = request.options();
         software.amazon.awssdk.services.dynamodb.model.ScanRequest wire = wire(request);
         Page answer = nodes.callForItems(
@@ -158,23 +150,6 @@ public final class RemotePageReads {
                                 .map(scan -> RequestJson.of(
                                         scan.range() == null ? "Scan" : READ_RANGE, OtherTarget.bodyOf(wire(scan)))))
                 .toList();
-    }
-
-    /**
-     * Repeats a consistent read of a global index as an eventual one if it has reached an older node of a cluster that is
-     * being upgraded. Such a node does not know Partita's own operation, and knows every other read.
-     */
-    private Page read(ReadOptions options, Function<ReadOptions, Page> read) {
-        try {
-            return read.apply(options);
-        } catch (StoreException refused) {
-            if (refused.code() != ErrorCode.NOT_SUPPORTED
-                    || !options.consistent()
-                    || !probe.get().consistentIndexes()) {
-                throw refused;
-            }
-            return read.apply(options.withConsistent(false));
-        }
     }
 
     /** Asks for encoded pages, in the snapshot and with the reduction of the options. */

@@ -33,7 +33,6 @@ public final class WritePages {
     private final EndpointProbe probe;
     private final ConcurrentWrites singles;
     private final SecondAttempts secondAttempts;
-    private volatile boolean refused;
 
     /** @param singles does what cannot go together */
     public WritePages(
@@ -61,7 +60,7 @@ public final class WritePages {
 
     private boolean takesPages() {
         try {
-            return !refused && probe.isPartita();
+            return probe.isPartita();
         } catch (StoreException unknown) {
             // The writes themselves are told what is wrong.
             return false;
@@ -114,10 +113,7 @@ public final class WritePages {
     }
 
     private List<WriteOutcome> withoutAnswer(List<WriteRequest> writes, StoreException failure) {
-        if (failure.code() == ErrorCode.NOT_SUPPORTED) {
-            // An older server, which is not asked again.
-            refused = true;
-        } else if (failure.code() != ErrorCode.VALIDATION) {
+        if (failure.code() != ErrorCode.VALIDATION) {
             return writes.stream()
                     .<WriteOutcome>map(write -> new WriteOutcome.Failed(failure))
                     .toList();

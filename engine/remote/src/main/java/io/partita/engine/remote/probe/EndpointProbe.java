@@ -1,6 +1,7 @@
 package io.partita.engine.remote.probe;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.OldestPeer;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -10,7 +11,6 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.error.ServiceErrors;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -33,9 +33,6 @@ public final class EndpointProbe implements Supplier<Capabilities> {
 
     private final Nodes nodes;
     private volatile @Nullable Findings known;
-
-    /** Whether a node of this release has said that its cluster has no ordered keys yet. */
-    private volatile boolean awaitsUpgrade;
 
     private volatile boolean hasIndexedGuards;
 
@@ -78,21 +75,6 @@ public final class EndpointProbe implements Supplier<Capabilities> {
         return isPartita() && hasIndexedGuards;
     }
 
-    /** Asks again while the endpoint is a cluster whose feature level is about to rise, as it does right after its founding. */
-    public void noticeUpgrade() {
-        if (awaitsUpgrade) {
-            known = new Findings(Product.PARTITA, extended(get()));
-        }
-    }
-
-    /** Asks again unless the endpoint is known to be past that state. */
-    public boolean awaitsForks() {
-        if (get().awaitsForks()) {
-            known = new Findings(Product.PARTITA, extended(get()));
-        }
-        return get().awaitsForks();
-    }
-
     private Findings findings() {
         Findings findings = known;
         if (findings == null) {
@@ -122,7 +104,7 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                         : capabilities.withSpacedExpiryChanges(product == Product.AMAZON));
     }
 
-    /** A server of release 0.2.0 or older does not know the question, and has none of the extensions. */
+    /** @throws StoreException NOT_SUPPORTED if the server is older than the {@link OldestPeer} */
     private Capabilities extended(Capabilities plain) {
         Map<String, String> answer = new HashMap<>();
         byte[] nothing = "{}".getBytes(StandardCharsets.UTF_8);
@@ -131,27 +113,35 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                                 .overrideConfiguration(OtherTarget.own("DescribeExtensions", nothing))))
                 .tags()
                 .forEach(tag -> answer.put(tag.key(), tag.value())));
-        if (refusal != null && refusal.retry() != ErrorCode.Retry.NEVER) {
+        if (refusal != null && refusal != ErrorCode.NOT_SUPPORTED) {
             throw new StoreException(refusal, nodes.name() + " did not report what it can do; connect again");
         }
         try {
-            TransactionLimit limit = new TransactionLimit(
-                    Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
+            // Only a cache node before another product has the level 0. Older releases report none.
+            int level = Integer.parseInt(answer.getOrDefault("FeatureLevel", "1"));
+            if (level > 0 && level < OldestPeer.FEATURE_LEVEL) {
+                throw new StoreException(
+                        ErrorCode.NOT_SUPPORTED,
+                        nodes.name() + " runs a release before " + OldestPeer.RELEASE
+                                + ", or its cluster still has such a node; upgrade the server or all nodes to "
+                                + OldestPeer.RELEASE + " first, and connect again");
+            }
             hasIndexedGuards = Boolean.parseBoolean(answer.get("IndexedGuards"));
-            awaitsUpgrade = "false".equals(answer.get("OrderedKeys"));
-            return plain.atFeatureLevel(Integer.parseInt(answer.getOrDefault("FeatureLevel", "0")))
-                    .extended(
-                            limit,
-                            Boolean.parseBoolean(answer.get("ConsistentIndexes")),
-                            Arrays.stream(Snapshot.Support.values())
-                                    .filter(support -> support.name().equals(answer.get("Snapshots")))
-                                    .findAny()
-                                    .orElse(Snapshot.Support.NONE),
-                            Boolean.parseBoolean(answer.get("Reductions")))
-                    .withSpacedExpiryChanges(Boolean.parseBoolean(answer.get("SpacedExpiryChanges")))
-                    .withOrderedKeys(Boolean.parseBoolean(answer.get("OrderedKeys")));
-        } catch (NumberFormatException unanswered) {
-            return plain;
+            Capabilities spaced =
+                    plain.withSpacedExpiryChanges(Boolean.parseBoolean(answer.get("SpacedExpiryChanges")));
+            return level == 0
+                    ? spaced
+                    : spaced.withEngine(
+                            new TransactionLimit(
+                                    Integer.parseInt(answer.get("TransactionItems")),
+                                    Long.parseLong(answer.get("TransactionBytes"))),
+                            Snapshot.Support.valueOf(answer.getOrDefault("Snapshots", "")),
+                            level);
+        } catch (IllegalArgumentException malformed) {
+            throw new StoreException(
+                    ErrorCode.INTERNAL,
+                    "The answer to DescribeExtensions cannot be read; use a driver of the server's release",
+                    malformed);
         }
     }
 

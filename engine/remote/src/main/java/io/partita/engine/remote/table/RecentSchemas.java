@@ -105,11 +105,6 @@ public final class RecentSchemas {
         return record == null ? 0 : record.revision();
     }
 
-    /** Leaves the checks of a table to the endpoint, which has been upgraded to make them. */
-    void forget(String table) {
-        readings.remove(table);
-    }
-
     /** Whether the version of a write is for this class to check. */
     public boolean checks(WriteRequest write) {
         return write.options().schemaVersion() != 0 && readings.containsKey(write.table());

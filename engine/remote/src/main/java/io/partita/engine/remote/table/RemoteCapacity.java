@@ -32,15 +32,10 @@ public final class RemoteCapacity implements Capacity {
 
     @Override
     public CapacityReport describe(String table) {
-        try {
-            if (probe.isPartita()) {
-                return OwnOperations.ask(nodes, "DescribeCapacity", table, CapacityEncoding::report);
-            }
-        } catch (StoreException older) {
-            if (older.code() != ErrorCode.NOT_SUPPORTED) {
-                throw older;
-            }
+        if (probe.isPartita()) {
+            return OwnOperations.ask(nodes, "DescribeCapacity", table, CapacityEncoding::report);
         }
+
         var wire = nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
                 .table();
         return new CapacityReport(

@@ -34,9 +34,10 @@ public final class RemoteRegions implements Regions {
             if (probe.isPartita()) {
                 return OwnOperations.ask(nodes, "DescribeReplicas", table, RegionReplica::decode);
             }
-        } catch (StoreException older) {
-            if (older.code() != ErrorCode.NOT_SUPPORTED) {
-                throw older;
+        } catch (StoreException failure) {
+            // A server that was started without a region refuses the question.
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
             }
         }
         return RemoteTableControl.describe(nodes, table).replicas().stream()

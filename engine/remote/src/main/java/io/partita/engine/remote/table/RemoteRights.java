@@ -2,8 +2,6 @@ package io.partita.engine.remote.table;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.DatabaseSettings;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Children;
@@ -17,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a Partita server for the rights of the caller, and for what needs no rights. Other endpoints and older servers do not report them. */
+/** Asks a Partita server for the rights of the caller, and for what needs no rights. Other endpoints do not report them. */
 final class RemoteRights {
 
     private RemoteRights() {}
@@ -63,17 +61,10 @@ final class RemoteRights {
                 probe,
                 () -> OwnOperations.ask(
                         nodes, "DescribeDatabase", tablePrefix + SystemTable.DATABASE_MARK, DatabaseSettings::decode),
-                probe.isPartita() ? DatabaseSettings.OF_OLDER_SERVER : DatabaseSettings.OF_OTHER_STORE);
+                DatabaseSettings.OF_OTHER_STORE);
     }
 
     private static <T> T ask(EndpointProbe probe, Supplier<T> request, T otherwise) {
-        try {
-            return probe.isPartita() ? request.get() : otherwise;
-        } catch (StoreException older) {
-            if (older.code() != ErrorCode.NOT_SUPPORTED) {
-                throw older;
-            }
-            return otherwise;
-        }
+        return probe.isPartita() ? request.get() : otherwise;
     }
 }

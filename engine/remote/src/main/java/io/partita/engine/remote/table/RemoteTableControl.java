@@ -56,7 +56,7 @@ public final class RemoteTableControl {
     /** What names of tables are like. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{1,255}");
 
-    /** Only a server of this release or a later one has tables with shorter names. */
+    /** Only a Partita server has tables with shorter names. */
     private static final int SHORTEST_NAME = 3;
 
     /** With the default pauses, about 20 seconds. A table that is being restored may take hours. */
@@ -194,7 +194,7 @@ public final class RemoteTableControl {
     }
 
     public TableDescription describe(String table) {
-        capabilities.noticeUpgrade();
+
         RecentSchemas.Moment asked = recent.now();
         // The record comes first: with a version that is older than the keys, a write is refused and planned again.
         TableDeclarations inCatalog = inCatalog(table);
@@ -205,7 +205,7 @@ public final class RemoteTableControl {
             return Descriptions.of(wire, new TableDeclarations(TableSchema.EMPTY, Map.of(), status));
         }
         if (inCatalog != null) {
-            recent.forget(table);
+
             return Descriptions.of(wire, inCatalog);
         }
         ItemSchemas.Reading reading = schemas.read(wire);
@@ -536,12 +536,12 @@ public final class RemoteTableControl {
 
     /** Any other endpoint would pass over the member that asks for an order. */
     private void requireOrderedKeys() {
-        capabilities.noticeUpgrade();
+
         if (!capabilities.get().orderedKeys()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
                     capabilities.get().endpoint()
-                            + " has no ordered tables and indexes here; connect to a Partita server or cluster that runs release 0.4.0 on all nodes");
+                            + " has no ordered tables and indexes here; connect to a Partita server or cluster");
         }
     }
 

@@ -112,11 +112,7 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public Capabilities capabilities() {
-        return isSingleServer ? super.capabilities().inSingleServer() : withPresentLevel(super.capabilities());
-    }
-
-    private Capabilities withPresentLevel(Capabilities known) {
-        return known.awaitsForks() ? known.atFeatureLevel(store.capabilities().featureLevel()) : known;
+        return isSingleServer ? super.capabilities().inSingleServer() : super.capabilities();
     }
 
     @Override
