@@ -204,20 +204,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>older-mybatis,edition-3,${excludedGroups}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>edition-3</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
               <excludedGroups>older-mybatis,${excludedGroups}</excludedGroups>
-              <reportNameSuffix>edition-3</reportNameSuffix>
-              <systemPropertyVariables>
-                <partita.url>jdbc:partita:mem:frameworks?edition=3</partita.url>
-              </systemPropertyVariables>
             </configuration>
           </execution>
           <!-- Flowable calls a method that MyBatis 3.6 no longer has. -->
@@ -247,7 +234,6 @@
             </goals>
             <configuration>
               <test>FlywayTest</test>
-              <excludedGroups>edition-3,${excludedGroups}</excludedGroups>
               <reportNameSuffix>current</reportNameSuffix>
               <classpathDependencyExcludes>
                 <exclude>org.flywaydb:flyway-core</exclude>

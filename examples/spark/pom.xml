@@ -84,21 +84,6 @@
             <partita.command>${project.basedir}/../../tools-integration/shell/target/partita.jar</partita.command>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>edition-3</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <test>SparkTest</test>
-              <reportNameSuffix>edition-3</reportNameSuffix>
-              <systemPropertyVariables>
-                <partita.url>jdbc:partita:mem:spark?edition=3</partita.url>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -23,7 +23,7 @@ public final class ConnectionPool {
 
     /** Prints what the threads have counted together. */
     public static void main(String[] arguments) throws Exception {
-        System.out.println(count("jdbc:partita:mem:pool?edition=3", 100));
+        System.out.println(count("jdbc:partita:mem:pool", 100));
     }
 
     /** Lets each of four threads count so far; returns what they have counted together. */

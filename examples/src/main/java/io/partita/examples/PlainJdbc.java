@@ -17,7 +17,7 @@ public final class PlainJdbc {
 
     /** Prints the orders of a customer. */
     public static void main(String[] arguments) throws SQLException {
-        orders("jdbc:partita:mem:?edition=3").forEach(System.out::println);
+        orders("jdbc:partita:mem:").forEach(System.out::println);
     }
 
     static List<String> orders(String url) throws SQLException {

@@ -74,7 +74,7 @@ public final class QuickStart {
         output.println();
         output.println("   jar     " + driverJar());
         output.println("   class   " + PartitaDriver.class.getName());
-        output.println("   URL     jdbc:partita:file:" + directory.toAbsolutePath() + "?edition=3");
+        output.println("   URL     jdbc:partita:file:" + directory.toAbsolutePath());
         output.flush();
     }
 
@@ -90,7 +90,7 @@ public final class QuickStart {
     private static void load(Path directory) throws SQLException, IOException, InterruptedException {
         Path loading = directory.resolveSibling(directory.getFileName() + ".loading");
         delete(loading);
-        DatabaseAddress address = new DatabaseAddress("jdbc:partita:file:" + loading, Map.of("edition", "3"));
+        DatabaseAddress address = new DatabaseAddress("jdbc:partita:file:" + loading, Map.of());
         CityTable.load(address, country -> true, Progress.onErrors("loading cities"));
         Files.move(loading, directory);
     }

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 /** Runs statements and shows of each the access path, what it cost, and the first rows. */
 final class Tour {
     /** Of the connection: all cities take less than the default limit, and one statement is to be refused. */
-    static final Map<String, String> PROPERTIES = Map.of("edition", "3", "scanLimitUnits", "100");
+    static final Map<String, String> PROPERTIES = Map.of("scanLimitUnits", "100");
 
     private static final int ROWS_SHOWN = 5;
     private static final String SCAN_REFUSED = "54P01";

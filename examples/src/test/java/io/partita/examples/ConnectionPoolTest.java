@@ -8,7 +8,7 @@ class ConnectionPoolTest {
 
     @Test
     void losesNoCount() throws Exception {
-        assertThat(ConnectionPool.count("jdbc:partita:mem:ConnectionPoolTest?edition=3", 50))
+        assertThat(ConnectionPool.count("jdbc:partita:mem:ConnectionPoolTest", 50))
                 .isEqualTo(200);
     }
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** DO through JDBC. The answers of the dialect postgresql are those of PostgreSQL 15. */
 class BlocksTest {
-    private static final String POSTGRESQL = "edition=3&dialect=postgresql";
+    private static final String POSTGRESQL = "dialect=postgresql";
+    private static final String SQL = "dialect=sql";
+    private static final String AMAZON = "limits=amazon";
 
     private final Orders driver = new Orders();
     private Connection connection;
@@ -61,7 +63,7 @@ class BlocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {POSTGRESQL, "edition=3", "edition=1", "edition=1&dialect=postgresql"})
+    @ValueSource(strings = {POSTGRESQL, SQL, AMAZON, AMAZON + "&" + POSTGRESQL})
     void aHandlerTakesBackTheWritesOfItsBlockAlone(String properties) throws SQLException {
         open(properties);
 
@@ -210,9 +212,10 @@ class BlocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"edition=1", "edition=3"})
-    void aVariableIsToldFromAColumnOfAnOpenTable(String properties) throws SQLException {
-        open(properties);
+    @ValueSource(strings = {"open", "closed"})
+    void aVariableIsToldFromAColumn(String columns) throws SQLException {
+        open(SQL);
+        statement.execute("ALTER TABLE lots SET (columns = '" + columns + "')");
 
         run("DECLARE wanted INT := 2; BEGIN DELETE FROM lots WHERE id = wanted; END");
         assertRefused("42702", () -> run("DECLARE n INT := 2; BEGIN DELETE FROM lots WHERE n = n; END"));
@@ -221,7 +224,7 @@ class BlocksTest {
 
     @Test
     void aFailedBlockLeavesTheWorkBeforeItInItsTransaction() throws SQLException {
-        open("edition=3");
+        open(SQL);
         connection.setAutoCommit(false);
         run("BEGIN DELETE FROM lots WHERE id = 1; END");
 
@@ -233,7 +236,7 @@ class BlocksTest {
 
     @Test
     void withoutDraftsAHandlerGuardsOnlyOneDefinition() throws SQLException {
-        open("edition=1");
+        open(AMAZON);
 
         assertThat(
                         run(
@@ -276,7 +279,7 @@ class BlocksTest {
 
     @Test
     void anErrorSaysWhenEarlierWritesStay() throws SQLException {
-        open("edition=1");
+        open(AMAZON);
 
         assertRefused("42P07", () -> run("BEGIN DELETE FROM lots WHERE id = 1; CREATE TABLE lots (a INT); END"))
                 .hasMessageContaining("have taken effect");

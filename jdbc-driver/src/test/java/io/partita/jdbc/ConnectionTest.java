@@ -139,9 +139,10 @@ class ConnectionTest {
         connection.setClientInfo(other);
         assertThat(connection.getClientInfo()).containsOnlyKeys("ClientUser");
         assertThat((Throwable) connection.getWarnings()).hasMessageContaining("Colour");
-        connection.setSchema("any");
+        connection.setSchema("public");
+        assertRefused("22023", () -> connection.setSchema("any"));
         connection.setCatalog("any");
-        assertThat(connection.getSchema()).isNull();
+        assertThat(connection.getSchema()).isEqualTo("public");
         assertThat(connection.getCatalog()).isNull();
     }
 }

@@ -61,12 +61,12 @@ class DeclaredColumnsTest {
 
     @Test
     void numbers() throws SQLException {
-        assertThat(stored("price", statement -> statement.setString(1, "7.50"))).isEqualTo("N 7.5");
-        assertThat(stored("price", statement -> statement.setObject(1, "8"))).isEqualTo("N 8");
+        assertThat(stored("price", statement -> statement.setString(1, "7.50"))).isEqualTo("N 7.50");
+        assertThat(stored("price", statement -> statement.setObject(1, "8"))).isEqualTo("N 8.00");
         assertThat(stored("price", statement -> statement.setObject(1, "9", Types.VARCHAR)))
-                .isEqualTo("N 9");
+                .isEqualTo("N 9.00");
         assertThat(stored("price", statement -> statement.setCharacterStream(1, new StringReader("10"))))
-                .isEqualTo("N 10");
+                .isEqualTo("N 10.00");
         assertThat(stored("price", statement -> statement.setDouble(1, 0.125))).isEqualTo("N 0.13");
     }
 

@@ -50,7 +50,7 @@ class ForeignPropertiesTest {
     @CsvSource({
         "read_only, true, readOnly",
         "READONLY, true, readOnly",
-        "editon, 3, edition",
+        "dialet, sql, dialect",
         "tsl, true, tls",
         "currentSchema, acme, tablePrefix",
         "databaseName, acme, database",

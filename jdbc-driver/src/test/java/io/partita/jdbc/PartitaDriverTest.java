@@ -43,7 +43,6 @@ class PartitaDriverTest {
         assertThat(find(infos, "scanPolicy").choices).containsExactly("reject", "auto", "warn", "allow");
         assertThat(find(infos, "fetchSize").value).isEqualTo("50");
         assertThat(find(infos, "dialect").value).isEqualTo("sql");
-        assertThat(infos).noneMatch(info -> info.name.equals("manner"));
         assertThat(infos).noneMatch(info -> info.value.contains("hidden"));
     }
 

@@ -10,8 +10,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The one schema, in metadata and in statements. */
@@ -25,15 +25,15 @@ class PublicSchemaTest {
         return connection;
     }
 
-    @ParameterizedTest
-    @CsvSource({"edition=2,", "edition=3, public"})
-    void allMetadataAgrees(String properties, String schema) throws SQLException {
-        try (Connection connection = open(properties);
+    @Test
+    void allMetadataAgrees() throws SQLException {
+        String schema = "public";
+        try (Connection connection = open("dialect=sql");
                 Statement statement = connection.createStatement()) {
 
             DatabaseMetaData meta = connection.getMetaData();
             assertThat(connection.getSchema()).isEqualTo(schema);
-            assertThat(meta.getSchemas().next()).isEqualTo(schema != null);
+            assertThat(meta.getSchemas().next()).isTrue();
             assertThat(meta.getTables(null, "other", "%", null).next()).isFalse();
             for (ResultSet listing : List.of(
                     meta.getTables(null, schema, "staff", null),
@@ -49,12 +49,12 @@ class PublicSchemaTest {
                             .executeQuery("SELECT id FROM staff")
                             .getMetaData()
                             .getSchemaName(1))
-                    .isEqualTo(schema == null ? "" : schema);
+                    .isEqualTo(schema);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"edition=1", "edition=3", "dialect=postgresql"})
+    @ValueSource(strings = {"dialect=sql", "dialect=postgresql"})
     void aTableTakesItsSchemaInEveryKindOfStatement(String properties) throws SQLException {
         try (Connection connection = open(properties);
                 Statement statement = connection.createStatement()) {

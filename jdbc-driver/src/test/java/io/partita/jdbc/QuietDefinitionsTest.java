@@ -9,7 +9,7 @@ import java.sql.Statement;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In edition 3, a migration warns only where Partita does less than it says. */
+/** A migration warns only where Partita does less than it says. */
 class QuietDefinitionsTest {
     private static final String SCRIPT = """
             CREATE SCHEMA IF NOT EXISTS public
@@ -33,7 +33,7 @@ class QuietDefinitionsTest {
     @ParameterizedTest
     @CsvSource({"dialect=sql, true", "dialect=sql, false", "dialect=postgresql, false"})
     void aMigrationGivesNoWarning(String properties, boolean autoCommit) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?edition=3&" + properties);
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?" + properties);
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(autoCommit);
             for (String sql : SCRIPT.lines().toList()) {

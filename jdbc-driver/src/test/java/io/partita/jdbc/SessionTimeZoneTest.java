@@ -128,11 +128,11 @@ class SessionTimeZoneTest {
                     "UPDATE calls SET at = ? WHERE id = 1 RETURNING at",
                     "SELECT at FROM calls WHERE at = ?",
                     "SELECT at FROM calls WHERE at IN (?)",
-                    "SELECT CAST(? AS TIMESTAMPTZ)")) {
+                    "SELECT CAST(? AS TIMESTAMPTZ) FROM calls")) {
                 try (PreparedStatement prepared = connection.prepareStatement(sql)) {
                     // Clocks in Berlin show 02:30 for the second time.
                     prepared.setTimestamp(1, Timestamp.from(Instant.parse("2024-10-27T01:30:00Z")), tokyo);
-                    assertThat(first(prepared)).as(sql).isEqualTo("2024-10-27T01:30:00.000Z");
+                    assertThat(first(prepared)).as(sql).isEqualTo("2024-10-27 02:30:00+01");
                 }
             }
         }

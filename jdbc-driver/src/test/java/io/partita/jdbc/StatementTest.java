@@ -124,7 +124,7 @@ class StatementTest {
         assertThat(partita.plan()).isNull();
         assertThat(count(statement.executeQuery(ALL_OF_ANNA))).isEqualTo(3);
         assertThat(partita.consumed().itemsReturned()).isEqualTo(3);
-        assertThat(partita.consumed().readUnits()).isEqualTo(0.5);
+        assertThat(partita.consumed().readUnits()).isEqualTo(1);
         assertThat(partita.consumed().requests()).isEqualTo(1);
         assertThat(partita.plan()).contains("orders");
         statement.executeUpdate("INSERT INTO orders (customer, day) VALUES ('bert', '001')");
@@ -277,7 +277,8 @@ class StatementTest {
 
     @Test
     void batchesReportTheWarningsOfPlanning() throws SQLException {
-        String keyless = "CREATE TABLE IF NOT EXISTS keyless (id INT)";
+        statement.execute("CREATE TABLE keyless (id INT)");
+        String keyless = "INSERT INTO keyless VALUES (1) ON CONFLICT DO NOTHING";
         try (PreparedStatement prepared = connection.prepareStatement(keyless)) {
             for (int i = 0; i < 2; i++) {
                 statement.addBatch(keyless);

@@ -50,7 +50,7 @@ class StoreMetaDataTest {
         assertThat(values(metaData.getTables("other", null, "%", null), "TABLE_NAME"))
                 .isEmpty();
         assertThat(values(metaData.getTableTypes(), "TABLE_TYPE")).containsExactly("SYSTEM TABLE", "TABLE", "VIEW");
-        assertThat(values(metaData.getSchemas(), "TABLE_SCHEM")).isEmpty();
+        assertThat(values(metaData.getSchemas(), "TABLE_SCHEM")).containsExactly("public");
         assertThat(values(metaData.getCatalogs(), "TABLE_CAT")).isEmpty();
     }
 

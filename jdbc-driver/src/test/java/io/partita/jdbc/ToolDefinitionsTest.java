@@ -120,7 +120,7 @@ class ToolDefinitionsTest {
     void aRenamedTableKeepsItsSequence() throws SQLException {
         insert(2);
         run("ALTER TABLE tasks RENAME TO earlier");
-        run("CREATE TABLE tasks (id SERIAL PRIMARY KEY)");
+        run("CREATE TABLE tasks (id SERIAL PRIMARY KEY, n INT)");
         assertThat(run("INSERT INTO tasks (n) VALUES (1) RETURNING id")).containsExactly(1L);
         run("DROP TABLE tasks");
         assertThat(run("INSERT INTO earlier (n) VALUES (1) RETURNING id")).containsExactly(3L);

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.jdbc.open.StoreTarget;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -46,6 +49,12 @@ final class TransactionsTest {
         connection.close();
         execute(other, "DROP TABLE accounts");
         other.close();
+    }
+
+    private void reconnect(String properties) throws SQLException {
+        connection.close();
+        connection = DriverManager.getConnection(URL + "?" + properties);
+        connection.setAutoCommit(false);
     }
 
     private static void execute(Connection on, String sql) throws SQLException {
@@ -121,6 +130,7 @@ final class TransactionsTest {
 
     @Test
     void aConflictFailsTheCommitAndNothingElse() throws SQLException {
+        reconnect("writeLocks=false");
         transfer();
         execute(other, "UPDATE accounts SET balance = 10 WHERE id = 'a'");
         SQLTransactionRollbackException conflict =
@@ -135,6 +145,7 @@ final class TransactionsTest {
 
     @Test
     void aDuplicateIsFoundAtTheStatementOrAtTheCommit() throws SQLException {
+        reconnect("writeLocks=false");
         assertRefused("23505", () -> execute(connection, "INSERT INTO accounts (id) VALUES ('a')"));
         execute(connection, "INSERT INTO accounts (id) VALUES ('n')");
         execute(other, "INSERT INTO accounts (id) VALUES ('n')");
@@ -189,16 +200,25 @@ final class TransactionsTest {
     }
 
     @Test
-    void definitionsCommitFirstAndSaySo() throws SQLException {
+    void aDefinitionBelongsToItsTransaction() throws SQLException {
         transfer();
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE more (id STRING PARTITION KEY)");
-            assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P05");
-            connection.rollback();
-            assertThat(balance(other, "a")).isEqualTo(70);
-            statement.execute("DROP TABLE more");
-            assertThat((Object) statement.getWarnings()).isNull();
-        }
+        execute(connection, "DROP TABLE accounts");
+        connection.rollback();
+        assertThat(balance(other, "a")).isEqualTo(100);
+    }
+
+    @Test
+    void withTheLimitsOfAmazonADefinitionFollowsNoWriteAndOutlastsARollback() throws SQLException {
+        reconnect("limits=amazon");
+        transfer();
+        assertRefused("25001", () -> execute(connection, "CREATE TABLE more (id STRING PARTITION KEY)"));
+        connection.rollback();
+        assertThat(balance(other, "a")).isEqualTo(100);
+
+        execute(connection, "CREATE TABLE more (id STRING PARTITION KEY)");
+        connection.rollback();
+        assertThat(connection.getWarnings().getSQLState()).isEqualTo("01P05");
+        execute(other, "DROP TABLE more");
     }
 
     @Test
@@ -222,6 +242,7 @@ final class TransactionsTest {
 
     @Test
     void anItemThatIsTooLargeOnlyAtTheCommitFailsIt() throws SQLException {
+        reconnect("writeLocks=false");
         execute(connection, "UPDATE accounts SET mine = '" + "x".repeat(300_000) + "' WHERE id = 'a'");
         execute(connection, "UPDATE accounts SET balance = 1 WHERE id = 'b'");
         execute(other, "UPDATE accounts SET theirs = '" + "x".repeat(200_000) + "' WHERE id = 'a'");
@@ -235,11 +256,13 @@ final class TransactionsTest {
     }
 
     @Test
-    void aTableThatWasDroppedBeforeTheCommitFailsIt() throws SQLException {
+    void aTableThatWasDeletedWithoutSqlBeforeTheCommitFailsIt() throws SQLException {
         execute(other, "CREATE TABLE dropped (id STRING PARTITION KEY)");
         transfer();
         execute(connection, "INSERT INTO dropped (id) VALUES ('d')");
-        execute(other, "DROP TABLE dropped");
+        try (StoreLease lease = SharedStores.OF_THIS_JVM.lease(new StoreTarget.NamedMemory("transactions", false))) {
+            lease.items().deleteTable("dropped");
+        }
         SQLException failure = catchThrowableOfType(SQLException.class, connection::commit);
         assertThat(failure.getSQLState()).isEqualTo("42P01");
         assertThat((Throwable) failure)
@@ -251,9 +274,7 @@ final class TransactionsTest {
 
     @Test
     void aStatementThatPassesALimitIsRefusedWithBothNumbers() throws SQLException {
-        connection.close();
-        connection = DriverManager.getConnection(URL + "?limits=amazon");
-        connection.setAutoCommit(false);
+        reconnect("limits=amazon");
         try (PreparedStatement insert = connection.prepareStatement("UPSERT INTO accounts (id, text) VALUES (?, ?)")) {
             insert.setString(2, "");
             for (int i = 0; i < 100; i++) {
@@ -323,7 +344,7 @@ final class TransactionsTest {
         DatabaseMetaData metaData = connection.getMetaData();
         assertThat(metaData.supportsTransactions()).isTrue();
         assertThat(metaData.supportsSavepoints()).isTrue();
-        assertThat(metaData.dataDefinitionCausesTransactionCommit()).isTrue();
+        assertThat(metaData.dataDefinitionCausesTransactionCommit()).isFalse();
         assertThat(metaData.dataDefinitionIgnoredInTransactions()).isFalse();
         assertThat(metaData.getDefaultTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
         assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);

@@ -604,9 +604,9 @@ final class RandomStatements {
                     List.of(new Statement.SettingValue("timezone", dice.maybe(50, () -> name))), dice.chance(30), NONE),
             new Statement.CreateDatabase(dice.chance(50), dice.name(), List.of(), NONE),
             new Statement.AlterDatabase(
-                    Optional.of("shop"), Optional.of(new Statement.SettingValue("edition", Optional.of("3"))), NONE),
+                    Optional.of("shop"), Optional.of(new Statement.SettingValue("dialect", Optional.of("sql"))), NONE),
             new Statement.DropDatabase(dice.chance(50), dice.name(), dice.chance(50), NONE),
-            new Statement.ShowSetting(dice.maybe(50, () -> "partita.edition"), NONE),
+            new Statement.ShowSetting(dice.maybe(50, () -> "partita.dialect"), NONE),
             new Statement.Do(new Expression.StringLiteral("BEGIN RAISE 'no'; END", NONE), NONE),
             new Statement.DeclareCursor(name, dice.chance(50), "SELECT 1", NONE),
             new Statement.FetchCursor(name, dice.chance(50) ? 7 : Long.MAX_VALUE, dice.chance(50), NONE),

@@ -49,7 +49,7 @@ class BinaryCopyTest {
         server = PostgreSqlServer.start();
         theirs = server.connect("");
         run(theirs, "CREATE EXTENSION citext");
-        listener = ports.listen(ports.own(Map.of("edition", "2")));
+        listener = ports.listen(ports.own(Map.of()));
     }
 
     @BeforeEach

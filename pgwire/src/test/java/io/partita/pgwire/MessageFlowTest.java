@@ -108,12 +108,6 @@ class MessageFlowTest {
     }
 
     @Test
-    void aSessionChoosesItsEdition() throws IOException {
-        client.ask(query("SET partita.edition = 2; CREATE TABLE three AS SELECT * FROM notes"));
-        assertThat(client.ask(query("INSERT INTO three VALUES (1), (1)"))).isEqualTo("C:INSERT 0 2 Z:I");
-    }
-
-    @Test
     void anErrorSkipsToTheSyncAndUndoesThePipeline() throws IOException {
         assertThat(client.ask(
                         bound("INSERT INTO notes VALUES (1)"),

@@ -28,7 +28,7 @@ abstract class NamespaceContract {
     Connection one;
     Connection other;
 
-    /** Connects in edition 2 of the dialect postgresql. */
+    /** Connects in the dialect postgresql. */
     abstract Connection connect(String database) throws SQLException;
 
     @BeforeEach

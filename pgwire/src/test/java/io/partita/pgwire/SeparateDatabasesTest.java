@@ -33,7 +33,7 @@ class SeparateDatabasesTest {
         main = connect("dialect=postgresql");
         assertThat(run(main, "CREATE DATABASE shop", "CREATE TABLE own (id INT PRIMARY KEY)"))
                 .isEqualTo("#0 #0");
-        shop = connect("dialect=postgresql&edition=2&execution=driver&database=shop");
+        shop = connect("dialect=postgresql&execution=driver&database=shop");
         assertThat(run(shop, "CREATE TABLE items (id INT PRIMARY KEY)", "INSERT INTO items VALUES (1)"))
                 .isEqualTo("#0 #1");
     }
@@ -63,7 +63,7 @@ class SeparateDatabasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dialect=sql", "dialect=postgresql&edition=2", "execution=driver"})
+    @ValueSource(strings = {"dialect=sql", "dialect=postgresql", "execution=driver"})
     void aStoredNameReachesNoOtherDatabase(String properties) throws SQLException {
         List<String> before = ports.store().listTables();
         try (Connection other = connect(properties)) {

@@ -20,7 +20,7 @@ class SessionObjectsTest {
         private PostgresqlListener listener;
 
         Entrance entrance() throws SQLException {
-            return ports.own(Map.of("edition", "2"));
+            return ports.own(Map.of());
         }
 
         @BeforeAll
@@ -48,7 +48,7 @@ class SessionObjectsTest {
     class AtGateway extends Served {
         @Override
         Entrance entrance() throws SQLException {
-            return ports.gateway(Map.of("edition", "2", "execution", "driver"), false);
+            return ports.gateway(Map.of("execution", "driver"), false);
         }
     }
 
@@ -58,7 +58,7 @@ class SessionObjectsTest {
         @Override
         Connection connect(String database) throws SQLException {
             return DriverManager.getConnection(
-                    ports.url() + "&dialect=postgresql&edition=2&tablePrefix=app_&database=" + database);
+                    ports.url() + "&dialect=postgresql&tablePrefix=app_&database=" + database);
         }
     }
 
@@ -67,8 +67,7 @@ class SessionObjectsTest {
     class Embedded extends NamespaceContract {
         @Override
         Connection connect(String database) throws SQLException {
-            return DriverManager.getConnection(
-                    "jdbc:partita:mem:namespaces?dialect=postgresql&edition=2&database=" + database);
+            return DriverManager.getConnection("jdbc:partita:mem:namespaces?dialect=postgresql&database=" + database);
         }
     }
 

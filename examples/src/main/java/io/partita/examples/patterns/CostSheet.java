@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Executes the statements of a pattern, and keeps a row for each step that it measures. Not safe for threads. */
 final class CostSheet {
     /** Eventually consistent reads cost what they do at Amazon by default. */
-    static final String DATABASE = "jdbc:partita:mem:?edition=3&consistentReads=false";
+    static final String DATABASE = "jdbc:partita:mem:?consistentReads=false";
 
     /** A database that refuses requests above its capacity, and a driver that reports the first refusal. */
     static final String THROTTLED = DATABASE + "&throttle=true&retries=0";

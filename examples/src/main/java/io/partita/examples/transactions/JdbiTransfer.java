@@ -15,7 +15,7 @@ public final class JdbiTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jdbi?edition=3")) {
+        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jdbi")) {
             Accounts.create(pool);
             transfer(pool, "ann", "bob", 30);
             System.out.println(Accounts.balances(pool));

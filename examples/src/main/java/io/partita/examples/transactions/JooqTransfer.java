@@ -12,7 +12,7 @@ public final class JooqTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jooq?edition=3")) {
+        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jooq")) {
             Accounts.create(pool);
             transfer(pool, "ann", "bob", 30);
             System.out.println(Accounts.balances(pool));

@@ -16,7 +16,7 @@ public final class PooledTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = pool("jdbc:partita:mem:pooled?edition=3")) {
+        try (HikariDataSource pool = pool("jdbc:partita:mem:pooled")) {
             Accounts.create(pool);
             transfer(pool, "ann", "bob", 30);
             System.out.println(Accounts.balances(pool));

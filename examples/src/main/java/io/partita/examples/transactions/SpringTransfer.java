@@ -17,7 +17,7 @@ public class SpringTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:spring?edition=3")) {
+        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:spring")) {
             Accounts.create(pool);
             try (AnnotationConfigApplicationContext context = context(pool, new JdbcTransactionManager(pool))) {
                 transfer(context.getBean(Bank.class), "ann", "bob", 30);

@@ -22,7 +22,7 @@ class StreamAggregateTest {
 
     @Test
     void totalsAreExactAfterARestart(@TempDir Path directory) throws SQLException {
-        String url = "jdbc:partita:file:" + directory + "?edition=3";
+        String url = "jdbc:partita:file:" + directory;
         try (Connection connection = DriverManager.getConnection(url)) {
             StreamAggregate.create(connection);
             execute(

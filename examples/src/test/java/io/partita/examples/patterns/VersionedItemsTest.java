@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VersionedItemsTest {
-    private static final String URL = "jdbc:partita:mem:versioned-items?edition=3";
+    private static final String URL = "jdbc:partita:mem:versioned-items";
 
     @Test
     void costsWhatTheManualSays() throws IOException, SQLException {

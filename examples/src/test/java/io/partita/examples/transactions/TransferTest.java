@@ -33,7 +33,7 @@ class TransferTest {
 
     @BeforeEach
     void open(TestInfo test) throws SQLException {
-        pool = PooledTransfer.pool("jdbc:partita:mem:" + test.getDisplayName().replace("()", "") + "?edition=3");
+        pool = PooledTransfer.pool("jdbc:partita:mem:" + test.getDisplayName().replace("()", ""));
         Accounts.create(pool);
     }
 

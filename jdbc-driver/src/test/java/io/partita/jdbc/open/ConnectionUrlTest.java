@@ -157,19 +157,6 @@ class ConnectionUrlTest {
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(40);
     }
 
-    @Test
-    void knowsTheOldNameOfDialect() throws SQLException {
-        ConnectionSettings settings = parse("jdbc:partita:mem:x?manner=partiql").settings();
-        assertThat(settings.options().dialect()).isEqualTo(Dialect.PARTIQL);
-        assertThat(settings.text(ConnectionProperty.DIALECT)).isEqualTo("partiql");
-        assertThat(settings.text(ConnectionProperty.MANNER)).isEqualTo("partiql");
-        Properties both = new Properties();
-        both.setProperty("manner", "sql");
-        both.setProperty("dialect", "partiql");
-        assertThat(ConnectionUrl.settings("jdbc:partita:mem:x", both).options().dialect())
-                .isEqualTo(Dialect.PARTIQL);
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             jdbc:partita:                              ; 08001 ; names no kind of store
@@ -192,7 +179,7 @@ class ConnectionUrlTest {
             jdbc:partita:mem:x?scanpolicy=allow        ; 22023 ; did you mean 'scanPolicy'?
             jdbc:partita:mem:x?ssl=true                ; 22023 ; did you mean 'tls'?
             jdbc:partita:mem:x?foo=1                   ; 22023 ; there are [
-            jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect, edition
+            jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect,
             jdbc:partita:mem:x?scanPolicy=maybe        ; 22023 ; use reject or auto or warn or allow
             jdbc:partita:mem:x?fetchSize=-1            ; 22023 ; a whole number from 0
             jdbc:partita:mem:x?fetchSize=99999999999   ; 22023 ; fetchSize

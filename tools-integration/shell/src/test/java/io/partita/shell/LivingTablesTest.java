@@ -36,12 +36,12 @@ class LivingTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"edition=2, , true", "edition=2, drop, false", "edition=3, , false", "edition=3, keep, true"})
-    void aCopySaysWhetherItExpiresAndWhatItCosts(String edition, String settings, boolean keeps) {
+    @CsvSource({", false", "drop, false", "keep, true"})
+    void aCopySaysWhetherItExpiresAndWhatItCosts(String settings, boolean keeps) {
         sql(
                 source,
                 "CREATE TABLE app (pk STRING PARTITION KEY) WITH (ttl = 'until', read_units = 9000, write_units = 4000)");
-        List<Object> words = new ArrayList<>(List.of("copy", source, target, "--table", "app", "-P", edition));
+        List<Object> words = new ArrayList<>(List.of("copy", source, target, "--table", "app"));
         if (settings != null) {
             words.addAll(List.of("--settings", settings));
         }
@@ -81,18 +81,16 @@ class LivingTablesTest {
     }
 
     @Test
-    void anImportOfEdition3TakesTheTypesOfTheItems() throws Exception {
+    void anImportTakesTheTypesOfTheItems() throws Exception {
         sql(
                 source,
                 "CREATE TABLE app (pk STRING PARTITION KEY); INSERT INTO app VALUE {'pk': 'a', 'zip': '01067', 'tags': <<'x'>>, 'price': 1}");
         Path file = Files.writeString(
                 folder.resolve("new.csv"), "pk,zip,tags,price\nb,10117,\"[\"\"a\"\"]\",2\nc,10118,,#DIV/0!\n");
-        CommandRun third = CommandRun.of("import", source, file, "--table", "app", "-P", "edition=3");
-        assertThat(third.errors()).contains("line 3", "is not a number");
+        CommandRun imported = CommandRun.of("import", source, file, "--table", "app");
+        assertThat(imported.errors()).contains("line 3", "is not a number");
         assertThat(sql(source, "SELECT TYPEOF(zip) || TYPEOF(tags) || TYPEOF(price) FROM app WHERE pk = 'b'"))
                 .contains("SSSN");
-        assertThat(run("import", source, file, "--table", "app", "--on-conflict", "replace"))
-                .contains("--types zip:text", "--types tags:string-set", "--types price:number");
     }
 
     @Test

@@ -85,7 +85,7 @@ class TablePairTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "&tablePrefix=dev_&edition=2"})
+    @ValueSource(strings = {"", "&tablePrefix=dev_"})
     @Tag("ci")
     void aCopyKeepsAVectorIndexAndADiffMissesIt(String properties) throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false)) {

@@ -21,12 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.persistence.jpa.PersistenceProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** EclipseLink with its generic platform, which keeps truth values as numbers, and with PostgreSQL's. The entities are outside of the package that Spring Boot scans. */
-@Tag("edition-3")
 class EclipseLinkTest {
 
     private static final LocalDateTime JOINED = LocalDateTime.of(2020, 2, 3, 4, 5, 6);
@@ -73,7 +71,7 @@ class EclipseLinkTest {
                                 "eclipselink.persistencexml",
                                 "META-INF/eclipselink.xml",
                                 "jakarta.persistence.jdbc.url",
-                                "jdbc:partita:mem:eclipselink" + platform + "?edition=3",
+                                "jdbc:partita:mem:eclipselink" + platform,
                                 "eclipselink.target-database",
                                 platform,
                                 "eclipselink.ddl-generation",

@@ -16,7 +16,6 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.internal.database.DatabaseTypeRegister;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -66,15 +65,13 @@ class FlywayTest extends SharedDatabase {
     }
 
     @Test
-    void aFailedMigrationIsRecordedAndRepaired() throws IOException {
+    void aFailedMigrationStaysPendingAndAChangedOneIsRepaired() throws IOException {
         script(1, "CREATE TABLE notes (id SERIAL, body TEXT, tags STRING SET, list LIST);");
         script(2, "INSERT INTO nowhere (id) VALUES (1);");
         assertThatThrownBy(() -> flyway().load().migrate()).hasMessageContaining("nowhere");
         assertThat(flyway().load().info().all())
                 .extracting(MigrationInfo::getState)
-                .containsExactly(
-                        MigrationState.SUCCESS,
-                        URL.matches(".*edition=[23].*") ? MigrationState.PENDING : MigrationState.FAILED);
+                .containsExactly(MigrationState.SUCCESS, MigrationState.PENDING);
         script(1, "CREATE TABLE notes (id SERIAL, body TEXT); -- another checksum");
         script(2, "INSERT INTO notes VALUE {'body': 'a;b', 'tags': <<'c'>>, 'list': [1]};\n".repeat(150));
         assertThat(flyway().load().validateWithResult().validationSuccessful).isFalse();
@@ -155,7 +152,6 @@ class FlywayTest extends SharedDatabase {
     }
 
     @Test
-    @Tag("edition-3")
     void takesTheSchemaPublic() throws IOException {
         script(1, "CREATE TABLE ${flyway:defaultSchema}.notes (id SERIAL, body TEXT);");
         flyway().schemas("public").load().migrate();

@@ -12,11 +12,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import org.h2.server.web.WebServer;
 import org.h2.tools.Server;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** H2's console, a generic JDBC tool, as a browser uses it. */
-@Tag("edition-3")
 class H2ConsoleTest extends SharedDatabase {
 
     @Test

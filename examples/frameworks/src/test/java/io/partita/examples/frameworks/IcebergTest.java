@@ -13,11 +13,9 @@ import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.inmemory.InMemoryFileIO;
 import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.types.Types;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Iceberg's JDBC catalog, which hands its own options on to the driver. */
-@Tag("edition-3")
 class IcebergTest extends SharedDatabase {
 
     private static final Namespace SHOP = Namespace.of("my_shop");

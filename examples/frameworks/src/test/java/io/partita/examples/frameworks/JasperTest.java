@@ -19,9 +19,7 @@ class JasperTest extends SharedDatabase {
             JasperPrint report = JasperSales.fill(connection);
             assertThat(report.getPages().get(0).getElements())
                     .map(element -> ((JRPrintText) element).getFullText())
-                    // Edition 3 keeps the zeros at the end of a sum.
-                    .map(text -> text.replaceFirst("\\.?0+$", ""))
-                    .endsWith("Ada", "Wien", "2", "65.5", "Grace", "Köln", "1", "7");
+                    .endsWith("Ada", "Wien", "2", "65.50", "Grace", "Köln", "1", "7.00");
             assertThat(JasperExportManager.exportReportToPdf(report)).startsWith('%', 'P', 'D', 'F');
         }
     }

@@ -23,7 +23,6 @@ import liquibase.statement.core.InitializeDatabaseChangeLogLockTableStatement;
 import liquibase.statement.core.SelectFromDatabaseChangeLogLockStatement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.ResultSetExtractor;
@@ -187,7 +186,6 @@ class LiquibaseTest extends SharedDatabase {
     }
 
     @Test
-    @Tag("edition-3")
     void takesTheSchemaPublic() throws LiquibaseException {
         for (int start = 0; start < 2; start++) {
             forget();

@@ -11,12 +11,10 @@ import org.apache.ibatis.migration.JdbcConnectionProvider;
 import org.apache.ibatis.migration.operations.DownOperation;
 import org.apache.ibatis.migration.operations.StatusOperation;
 import org.apache.ibatis.migration.operations.UpOperation;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** MyBatis Migrations with its default options, under which any warning fails a script. */
-@Tag("edition-3")
 class MyBatisMigrationsTest extends SharedDatabase {
 
     @Test

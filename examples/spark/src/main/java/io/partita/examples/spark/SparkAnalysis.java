@@ -13,7 +13,7 @@ public final class SparkAnalysis {
     public static void main(String[] arguments) throws Exception {
         SparkSession spark = session();
         try {
-            totals(spark, "jdbc:partita:mem:spark?edition=3&scanPolicy=allow").show();
+            totals(spark, "jdbc:partita:mem:spark?scanPolicy=allow").show();
         } finally {
             spark.stop();
         }

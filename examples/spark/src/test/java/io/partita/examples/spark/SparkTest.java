@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Spark with the dialect, which it finds by itself. */
 class SparkTest {
-    private static final String URL = System.getProperty("partita.url", "jdbc:partita:mem:spark?edition=3");
+    private static final String URL = System.getProperty("partita.url", "jdbc:partita:mem:spark");
     private static final Properties NONE = new Properties();
     private static final SparkSession SPARK = SparkAnalysis.session();
 

@@ -102,8 +102,9 @@ final class BesideRelease {
             List<Workload.Operation> operations = new ArrayList<>();
             for (Build build : builds) {
                 String store = onDisk ? "file:" + Files.createTempDirectory(directory, "release") : "mem:";
-                Connection connection =
-                        build.driver().connect("jdbc:partita:" + store + "?scanPolicy=allow", new Properties());
+                // Without this edition, 0.6.0 would do other work than this build.
+                Connection connection = build.driver()
+                        .connect("jdbc:partita:" + store + "?scanPolicy=allow&edition=3", new Properties());
                 connections.add(connection);
                 operations.add(work.on(connection));
             }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A durable server or cluster with edition 2, whose processor time shows when it has finished its work. */
+/** A durable server or cluster, whose processor time shows when it has finished its work. */
 record BulkServer(List<ServingProcess> processes, int port) implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(500);
 
@@ -23,11 +23,7 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
     static BulkServer start(Path directory) throws Exception {
         int port = FreePorts.one();
         return new BulkServer(
-                List.of(SingleServer.in(
-                                Files.createDirectories(directory),
-                                port,
-                                "--pg-property=scanPolicy=allow",
-                                "--pg-property=edition=2")
+                List.of(SingleServer.in(Files.createDirectories(directory), port, "--pg-property=scanPolicy=allow")
                         .start(tuning())
                         .awaitReady()),
                 port);
@@ -48,7 +44,7 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
 
     /** For Partita's own driver and commands. */
     String url() {
-        return processes.get(0).url() + "?edition=2&user=any&password=any";
+        return processes.get(0).url() + "?user=any&password=any";
     }
 
     Connection connect() throws SQLException {

@@ -41,7 +41,8 @@ final class CachedReads {
                                 List.of("server", "--memory", "--no-auth"))
                         .start()
                         .awaitReady();
-                Connection plain = DriverManager.getConnection(server.url() + "?execution=driver");
+                Connection plain =
+                        DriverManager.getConnection(server.url() + "?execution=driver&consistentReads=false");
                 Connection hitting = DriverManager.getConnection(server.url() + "?cache=true&cacheBytes=200000000");
                 Connection missing = DriverManager.getConnection(server.url() + "?cache=true&cacheBytes=1")) {
             load(plain);

@@ -26,7 +26,7 @@ record DefinitionSteps(Report report, Path directory) {
 
     void run() throws Exception {
         int port = FreePorts.one();
-        try (ServingProcess server = SingleServer.in(directory, port, "--edition=3")
+        try (ServingProcess server = SingleServer.in(directory, port)
                         .start(BulkServer.tuning())
                         .awaitReady();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable();

@@ -39,8 +39,7 @@ record FirstReports(Report report, Path directory) {
     void run() throws Exception {
         int port = FreePorts.one();
         Map<String, Path> files = TpchTables.write(directory, SCALE);
-        try (ServingProcess server =
-                        SingleServer.in(directory, port, "--edition=3").launch();
+        try (ServingProcess server = SingleServer.in(directory, port).launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             try (Connection ours = DriverManager.getConnection(

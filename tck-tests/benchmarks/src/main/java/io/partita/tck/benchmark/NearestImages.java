@@ -83,7 +83,7 @@ record NearestImages(Report report, Path directory) {
             String[] options = Stream.concat(Stream.of(BulkServer.tuning()), Stream.of("-Xmx1g"))
                     .toArray(String[]::new);
             try (ServingProcess server = SingleServer.in(
-                                    Files.createDirectories(directory.resolve("images-" + size)), port, "--edition=3")
+                                    Files.createDirectories(directory.resolve("images-" + size)), port)
                             .start(options)
                             .awaitReady();
                     PostgreSqlServer peer =

@@ -179,11 +179,12 @@ final class Protocol {
         return outcome.latencies().microseconds(0.50);
     }
 
-    /** The same reads through the SDK and through the driver. */
+    /** The same eventually consistent reads through the SDK and through the driver. */
     private void driver(ServedPeer peer) throws Exception {
         report.heading("One item by its key, 1 thread");
         report.line("  %-26s %12s %10s %10s", "", "per second", "p50 us", "p99 us");
-        String url = "jdbc:partita://" + peer.uri().getAuthority() + "?user=any&password=any&region=us-east-1";
+        String url = "jdbc:partita://" + peer.uri().getAuthority()
+                + "?user=any&password=any&region=us-east-1&consistentReads=false";
         try (DynamoDbClient client = client(peer);
                 Connection connection = DriverManager.getConnection(url);
                 PreparedStatement statement =

@@ -33,8 +33,7 @@ final class ReplicatedSql {
     }
 
     void run() throws Exception {
-        try (ThreeNodes cluster = ThreeNodes.in(
-                        directory, i -> List.of("--no-auth", "--edition=3", "--pg-port=" + ports.get(i)));
+        try (ThreeNodes cluster = ThreeNodes.in(directory, i -> List.of("--no-auth", "--pg-port=" + ports.get(i)));
                 PostgreSqlServer peer = PostgreSqlServer.startReplicated()) {
             for (ServingProcess node : cluster.nodes()) {
                 node.launch();

@@ -69,10 +69,7 @@ final class ServerComparison {
                     report,
                     List.of(
                             new Server("PostgreSQL", () -> peer.connect("")),
-                            signed(
-                                    "Partita, session",
-                                    signed.url() + "?execution=server&writeLocks=true",
-                                    directory))));
+                            signed("Partita, session", signed.url() + "?execution=server", directory))));
         }
     }
 

@@ -88,14 +88,6 @@ class ConformanceTest {
         return all(serve() + "?execution=server&silenceTimeout=60");
     }
 
-    @TestFactory
-    Stream<DynamicTest> toolsInEdition3() throws SQLException {
-        String url = "jdbc:partita:mem:tools?edition=3";
-        opened.push(DriverManager.getConnection(url));
-        Section.createTables(url);
-        return tests(TOOLS, url);
-    }
-
     private String serve() throws IOException {
         ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
         opened.push(store);

@@ -66,7 +66,7 @@ abstract class GridCalls extends Section {
             equal(opened.getWarnings(), null);
             equal(query(opened, "SELECT COUNT(*) FROM people"), "5");
         }
-        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?edition=3&numberType=numeric");
+        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?numberType=numeric");
     }
 
     @Check
@@ -75,7 +75,7 @@ abstract class GridCalls extends Section {
         DatabaseMetaData meta = connection.getMetaData();
         no(meta.getCatalogs().next());
         String schema = connection.getSchema();
-        equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), url.contains("edition=3") ? "public" : "");
+        equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), "public");
         equal(text(meta.getTableTypes()), "SYSTEM TABLE; TABLE; VIEW");
         yes(text(meta.getTables(null, schema, "%", null), "TABLE_NAME", "TABLE_TYPE")
                 .contains("people TABLE; things TABLE"));

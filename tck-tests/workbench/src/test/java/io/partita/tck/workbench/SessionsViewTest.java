@@ -31,9 +31,9 @@ final class SessionsViewTest {
                 ServingProcess far = node(directory, "far", first + 2, first);
                 WorkbenchProcess workbench =
                         new WorkbenchProcess(near.awaitReady().url());
-                Connection forgotten = DriverManager.getConnection(
-                        far.awaitReady().url() + "?dialect=postgresql&edition=2&findRouters=false");
-                Connection application = DriverManager.getConnection(near.url() + "?dialect=postgresql&edition=2");
+                Connection forgotten =
+                        DriverManager.getConnection(far.awaitReady().url() + "?dialect=postgresql&findRouters=false");
+                Connection application = DriverManager.getConnection(near.url() + "?dialect=postgresql");
                 Statement holder = forgotten.createStatement();
                 Statement waiter = application.createStatement()) {
             holder.execute("CREATE TABLE orders (id INT PRIMARY KEY, customer INT)");

@@ -58,7 +58,7 @@ final class SqlViewTest {
 
     @Test
     void aNestedCommentHidesItsStatements() throws Exception {
-        try (WorkbenchProcess workbench = new WorkbenchProcess(scene.url() + "?edition=2")) {
+        try (WorkbenchProcess workbench = new WorkbenchProcess(scene.url())) {
             Browser page = scene.open(workbench);
             page.view("SQL");
             page.write("/* a /* b */ DELETE FROM customers; */ SELECT UPPER(name) FROM customers")

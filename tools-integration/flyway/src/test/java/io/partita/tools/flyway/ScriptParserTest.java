@@ -43,7 +43,7 @@ class ScriptParserTest {
 
     @Test
     void runsTheStatementsThatTheLexerFinds(@TempDir Path scripts) throws Exception {
-        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?edition=2";
+        String url = "jdbc:partita:mem:" + UUID.randomUUID();
         List<String> comments = List.of(
                 "",
                 "-- '; DELETE FROM notes;\n",
