@@ -173,8 +173,8 @@ class DumpCommandTest {
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE))) {
             String address = "//127.0.0.1:" + server.address().getPort();
             run("sql", address, "-e", """
-                    CREATE TABLE owners (id INT PRIMARY KEY, code INT UNIQUE);
-                    CREATE TABLE pets (id INT PRIMARY KEY, code INT REFERENCES owners (code));
+                    CREATE TABLE owners (id INT PRIMARY KEY, code INT UNIQUE) WITH (constraints = 'sql');
+                    CREATE TABLE pets (id INT PRIMARY KEY, code INT REFERENCES owners (code)) WITH (constraints = 'sql');
                     INSERT INTO owners VALUES (1, 7)""");
             writeWithSdk(URI.create("http:" + address));
 
@@ -243,7 +243,7 @@ class DumpCommandTest {
                 "sql",
                 source,
                 "-e",
-                "CREATE TABLE gone (id INT PRIMARY KEY); CREATE VIEW v AS SELECT id\nFROM gone; DROP TABLE gone");
+                "CREATE TABLE gone (id INT PARTITION KEY); CREATE VIEW v AS SELECT id\nFROM gone; DROP TABLE gone");
         Path file = directory.resolve("dump.sql");
 
         assertThat(run("dump", source, "-o", file).errors()).contains("the view \"v\" is only a comment");

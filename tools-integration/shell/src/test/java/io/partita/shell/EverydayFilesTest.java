@@ -95,7 +95,7 @@ class EverydayFilesTest {
             DATE      | 31.03.2026      | 2026-03-31
             DATE      | 1.2.2026        | 2026-02-01
             DATE      | 2026/03/31      | 2026-03-31
-            TIMESTAMP | 31.03.2026 9:05 | 2026-03-31T09:05
+            TIMESTAMP | 31.03.2026 9:05 | 2026-03-31 09:05:00
             TEXT      | 31.03.2026      | 31.03.2026
             """)
     void aDayWithDotsFitsAColumnOfDates(String type, String field, String stored) throws IOException {

@@ -94,7 +94,8 @@ class ImportExportTest {
 
     @Test
     void exportsCsvInTheDeclaredOrder() throws Exception {
-        execute("CREATE TABLE orders (customer_id INT, id INT PRIMARY KEY, placed DATE, total INT, state TEXT)");
+        execute(
+                "CREATE TABLE orders (customer_id INT, id INT PRIMARY KEY, placed DATE, total INT, state TEXT) WITH (columns = 'open')");
         execute("INSERT INTO orders VALUE {'id': 1, 'customer_id': 2, 'total': 3, 'state': 'new', 'also': 4}");
         Path file = directory.resolve("orders.csv");
 

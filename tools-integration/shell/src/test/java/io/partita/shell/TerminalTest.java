@@ -41,7 +41,8 @@ class TerminalTest {
             assertThat(answer(terminal, "SELECT v FROM things WHERE id = 'a';", "KeyLookup things"))
                     .contains(" x;y\n")
                     .contains("(1 row)\n")
-                    .containsPattern("Time: [0-9.,]+ ms, 0\\.5 read units, 0 write units, 1 request, 1 item read");
+                    // One unit is that of the sample, in which the planner looks for the attribute.
+                    .containsPattern("Time: [0-9.,]+ ms, 2 read units, 0 write units, 1 request, 1 item read");
             assertThat(answer(terminal, "\\d", "(1 row)")).contains(" things ");
             assertThat(answer(terminal, "SELEC 1;", "Did you mean SELECT")).contains("ERROR 42601");
             terminal.type("\\q\r");

@@ -18,7 +18,7 @@ ALTER TABLE old RENAME TO teams;
 ALTER TABLE teams ALTER COLUMN loose DROP DEFAULT, ALTER COLUMN loose DROP NOT NULL;
 ALTER SEQUENCE down OWNED BY teams.n;
 CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, team INT NOT NULL REFERENCES teams ON DELETE CASCADE, mentor INT REFERENCES people,
-    mail CITEXT UNIQUE, age INT, at TIMESTAMP, moment TIMESTAMPTZ, data JSONB, photo BYTEA) AUTO_INCREMENT = 7;
+    mail CITEXT UNIQUE, age INT, at TIMESTAMP, moment TIMESTAMPTZ, data JSONB, photo BYTEA) AUTO_INCREMENT = 7 WITH (columns = 'open', constraints = 'sql');
 ALTER TABLE teams ADD FOREIGN KEY (boss) REFERENCES people DEFERRABLE INITIALLY DEFERRED;
 CREATE UNIQUE INDEX one_age ON people (age) WHERE age > 0;
 CREATE INDEX by_mail ON people (LOWER(mail), age);
@@ -27,7 +27,7 @@ COMMENT ON TABLE people IS E'it''s\n\\q';
 COMMENT ON COLUMN people.age IS 'years';
 INSERT INTO teams (kind, kinds, tags) VALUES ('it''s', ['a'], '{1,2}'), (NULL, NULL, NULL);
 INSERT INTO people (team, mail, age, at, moment, data, photo) VALUES
-    (10, 'Ann', -1, '2026-03-01 10:00', '2026-03-01 10:00+02', '"12"', X'00ff'), (15, NULL, 30, 1700000000, NULL, '{"a": null}', NULL);
+    (10, 'Ann', -1, '2026-03-01 10:00', '2026-03-01 10:00+02', '"12"', X'00ff'), (15, NULL, 30, NULL, NULL, '{"a": null}', NULL);
 UPDATE people SET mentor = 8 WHERE id = 7;
 UPDATE people SET undeclared = '5' WHERE id = 8;
 UPDATE teams SET boss = 7 WHERE id = 10;
@@ -58,3 +58,4 @@ CREATE DOMAIN scores AS INT[];
 CREATE VIEW whole_halves AS SELECT id / 2 AS half, "Tags"[1] AS tag FROM events;
 -- next dialect
 INSERT INTO documents VALUE {'pk': 'c', 'sk': X'01', 'total': 'no number'};
+UPDATE people SET "at" = 1700000000 WHERE id = 8;

@@ -42,8 +42,8 @@ final class BatchUpdates extends Section {
             raise.addBatch();
         }
         equal(raise.executeLargeBatch(), new long[] {1, 1, 0});
-        equal(query("SELECT pay FROM people WHERE id = 2"), "22");
+        equal(query("SELECT pay FROM people WHERE id = 2"), "22.00");
         connection.rollback();
-        equal(query("SELECT pay FROM people WHERE id = 2"), "20");
+        equal(query("SELECT pay FROM people WHERE id = 2"), "20.00");
     }
 }

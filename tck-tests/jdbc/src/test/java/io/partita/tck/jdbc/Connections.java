@@ -43,8 +43,8 @@ final class Connections extends Section {
         no(connection.isReadOnly());
         connection.setCatalog("ignored");
         equal(connection.getCatalog(), null);
-        connection.setSchema("ignored");
-        equal(connection.getSchema(), null);
+        refused("22023", () -> connection.setSchema("other"));
+        equal(connection.getSchema(), "public");
         equal(connection.getTypeMap(), Map.of());
         connection.setNetworkTimeout(Runnable::run, 30_000);
         equal(connection.getNetworkTimeout(), 30_000);

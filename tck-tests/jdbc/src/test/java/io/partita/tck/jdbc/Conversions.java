@@ -44,13 +44,15 @@ final class Conversions extends Section {
     }
 
     private void binds(Setter<PreparedStatement> setter, String expected) throws SQLException {
-        PreparedStatement write = prepare("UPDATE people SET v = ? WHERE id = 1 RETURNING v");
+        update("UPSERT INTO things (id) VALUES (1)");
+        PreparedStatement write = prepare("UPDATE things SET v = ? WHERE id = 1 RETURNING v");
         setter.set(write);
         equal(text(write.executeQuery()), expected);
     }
 
     private void updates(Setter<ResultSet> setter, String expected) throws SQLException {
-        String select = "SELECT id, v FROM people WHERE id = 1";
+        update("UPSERT INTO things (id) VALUES (1)");
+        String select = "SELECT id, v FROM things WHERE id = 1";
         ResultSet row = connection
                 .prepareStatement(select, ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)
                 .executeQuery();

@@ -27,7 +27,7 @@ final class GeneratedValues extends Section {
         equal(keys(), "6 1.01");
         equal(columns(statement.getGeneratedKeys().getMetaData()), "id INTEGER; pay DECIMAL");
         equal(statement.executeLargeUpdate("UPDATE people SET pay = pay + 1 WHERE id = 2", new int[] {3, 2}), 1L);
-        equal(keys(), "21 Bo");
+        equal(keys(), "21.00 Bo");
         statement.executeUpdate("INSERT INTO things (id) VALUES (9)", Statement.NO_GENERATED_KEYS);
         equal(keys(), "");
         refused("07009", () -> statement.execute("DELETE FROM people", new int[] {7}));
@@ -51,15 +51,15 @@ final class GeneratedValues extends Section {
                 1);
         equal(keys(), "2 7");
         equal(statement.executeUpdate("UPDATE people SET pay = 31 WHERE pay = 30", ID_AND_PAY), 1);
-        equal(keys(), "3 31");
+        equal(keys(), "3 31.00");
         equal(statement.executeUpdate("UPDATE people SET pay = 0 WHERE id IN (SELECT id FROM things)", ID_AND_PAY), 1);
-        equal(keys(), "2 0");
+        equal(keys(), "2 0.00");
         equal(statement.executeUpdate("DELETE FROM people WHERE id IN (SELECT id FROM things)", ID_AND_PAY), 1);
-        equal(keys(), "2 0");
+        equal(keys(), "2 0.00");
         equal(statement.executeUpdate("DELETE FROM people WHERE pay = 40", ID_AND_PAY), 1);
-        equal(keys(), "4 40");
+        equal(keys(), "4 40.00");
         equal(statement.executeUpdate("DELETE FROM people WHERE id = 1", ID_AND_PAY), 1);
-        equal(keys(), "1 10.5");
+        equal(keys(), "1 10.50");
         equal(statement.executeUpdate("DELETE FROM people WHERE id = 1", ID_AND_PAY), 0);
         equal(keys(), "");
         equal(statement.executeUpdate("DELETE FROM people WHERE id = 3 RETURNING name", ID_AND_PAY), 1);
@@ -90,7 +90,7 @@ final class GeneratedValues extends Section {
 
     @Check
     void theIdentityColumnComesFirst() throws Exception {
-        for (String key : List.of("UNIQUE (mail)", "PRIMARY KEY (mail, id)")) {
+        for (String key : List.of("PRIMARY KEY (mail)", "PRIMARY KEY (mail, id)")) {
             update("CREATE TABLE members (id SERIAL, mail TEXT, " + key + ")");
             statement.executeUpdate("INSERT INTO members (mail) VALUES ('ada')", Statement.RETURN_GENERATED_KEYS);
             equal(keys(), "1 ada");
@@ -108,6 +108,6 @@ final class GeneratedValues extends Section {
             delete.addBatch();
         }
         equal(delete.executeBatch(), new int[] {1, 0, 1});
-        equal(text(delete.getGeneratedKeys()), "22; 33");
+        equal(text(delete.getGeneratedKeys()), "22.00; 33.00");
     }
 }

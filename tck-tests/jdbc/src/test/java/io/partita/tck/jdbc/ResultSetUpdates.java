@@ -22,7 +22,7 @@ final class ResultSetUpdates extends Section {
         ResultSet rows = editable(ALL);
         rows.updateDouble("salary", 1.005);
         equal(rows.getString(3), "1.005");
-        equal(query("SELECT pay FROM people WHERE id = 1"), "10.5");
+        equal(query("SELECT pay FROM people WHERE id = 1"), "10.50");
         update("UPDATE people SET name = 'other' WHERE id = 1");
         rows.updateRow();
         equal(query("SELECT name, pay FROM people WHERE id = 1"), "other 1.01");
@@ -122,9 +122,9 @@ final class ResultSetUpdates extends Section {
                 rows.deleteRow();
             }
         }
-        equal(query("SELECT id, pay FROM people"), "2 0");
+        equal(query("SELECT id, pay FROM people"), "2 0.00");
         connection.rollback();
-        equal(query("SELECT SUM(pay) FROM people"), "100.5");
+        equal(query("SELECT SUM(pay) FROM people"), "100.50");
     }
 
     @Check
@@ -154,7 +154,7 @@ final class ResultSetUpdates extends Section {
 
     @Check
     void anEditSparesAnotherSpellingOfItsTime() throws Exception {
-        update("CREATE TABLE moments (k TIMESTAMP PRIMARY KEY, n INT)");
+        update("CREATE TABLE moments (k TIMESTAMP PRIMARY KEY, n INT) WITH (constraints = 'sql')");
         for (String other : List.of("2026-01-01 10:00:00", "2026-01-01T10:00:00.000", "2026-01-01T10:00")) {
             update("INSERT INTO moments VALUES ('2026-01-01T10:00:00', 1)");
             connect("&dialect=partiql")

@@ -114,8 +114,9 @@ final class ResultSets extends Section {
         Statement paged = scrolling();
         paged.setFetchSize(1);
         paged.setMaxRows(4);
-        ResultSet rows = paged.executeQuery("SELECT id, absent FROM people");
-        update("DELETE FROM people");
+        update("INSERT INTO things (id) SELECT id FROM people");
+        ResultSet rows = paged.executeQuery("SELECT id, absent FROM things");
+        update("DELETE FROM things");
         yes(rows.last());
         equal(rows.getRow(), 4);
         equal(rows.getObject(2), null);
@@ -174,7 +175,7 @@ final class ResultSets extends Section {
         equal(columns.getColumnLabel(1), "salary");
         equal(columns.getColumnName(1), "pay");
         equal(columns.getTableName(1), "people");
-        equal(columns.getSchemaName(1), "");
+        equal(columns.getSchemaName(1), "public");
         equal(columns.getColumnType(1), Types.DECIMAL);
         equal(columns.getColumnClassName(1), "java.math.BigDecimal");
         equal(columns.getPrecision(1), 10);

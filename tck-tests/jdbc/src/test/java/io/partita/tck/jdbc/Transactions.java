@@ -46,10 +46,10 @@ final class Transactions extends Section {
         equal(connection.getTransactionIsolation(), Connection.TRANSACTION_SERIALIZABLE);
         refused("22023", () -> connection.setTransactionIsolation(3));
         connection.setAutoCommit(false);
-        rename(query(NAME) + "!");
+        update("UPDATE people SET name = ? WHERE id = 2", query(NAME));
         connect("").createStatement().execute("UPDATE people SET name = 'other' WHERE id = 1");
         yes(refused("40001", connection::commit) instanceof SQLTransactionRollbackException);
-        equal(query(NAME), "other");
+        equal(query("SELECT name FROM people WHERE id <= 2 ORDER BY id"), "other; Bo");
     }
 
     @Check

@@ -158,7 +158,7 @@ class SessionTest {
 
         assertThat(output.toString())
                 .contains("timing is on\nplan is on\n")
-                .containsPattern("Time: [0-9.,]+ ms, 0.5 read units, 0 write units, 1 request, 1 item read")
+                .containsPattern("Time: [0-9.,]+ ms, 1 read unit, 0 write units, 1 request, 1 item read")
                 .contains("KeyLookup");
     }
 
