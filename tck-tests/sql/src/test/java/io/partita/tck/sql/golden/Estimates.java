@@ -10,7 +10,7 @@ final class Estimates {
     private static final Pattern LINE = Pattern.compile("(\\bestimate: )[^'\n]*");
     private static final Pattern JSON = Pattern.compile("(\"estimate\":)\\{[^}]*\\}");
     private static final Pattern TOTAL = Pattern.compile("\n  total: .*|,\"total\":\\{\"readUnits[^}]*\\}");
-    private static final Pattern UNITS = Pattern.compile("[0-9.]+( read units?)(?! and\\b|, over\\b)");
+    private static final Pattern UNITS = Pattern.compile("[0-9.]+ read units?\\b(?! and\\b|, over\\b)");
     private static final Pattern ITEMS = Pattern.compile("(read units for )[0-9]+( items?)");
 
     private Estimates() {}
@@ -23,7 +23,7 @@ final class Estimates {
     static String hidden(String text) {
         String line = LINE.matcher(TOTAL.matcher(text).replaceAll("")).replaceAll("$1…");
         String json = JSON.matcher(line).replaceAll("$1…");
-        String units = UNITS.matcher(json).replaceAll("…$1");
+        String units = UNITS.matcher(json).replaceAll("… read units");
         return ITEMS.matcher(units).replaceAll("$1…$2");
     }
 }

@@ -25,9 +25,6 @@ import org.opentest4j.TestAbortedException;
 @Tag("ci")
 @Tag("production")
 class GoldenInProductionTest {
-    /** A file has several connections, and the checklist asks for strong reads where one has to see the writes of another. */
-    private static final Map<String, String> SETTINGS = Map.of("edition", "2", "consistentReads", "true");
-
     private static final Path DIFFERENCES = Path.of("src/test/resources/differences-production.txt");
     private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(CREATE|ALTER|RESTORE|COMMIT)\\b");
 
@@ -68,9 +65,9 @@ class GoldenInProductionTest {
 
     private static void run(List<String> lines, Tenant tenant, Differences.OfFile differences) throws Exception {
         List<Block> blocks = Block.parse(lines);
-        List<List<String>> inMemory = new Transcript().apply(lines, SETTINGS);
+        List<List<String>> inMemory = Transcript.inMemory(blocks);
         SoftAssertions all = new SoftAssertions();
-        try (Scenario scenario = new Scenario(tenant.url(), SETTINGS)) {
+        try (Scenario scenario = new Scenario(tenant.url(), Map.of())) {
             for (int i = 0; i < blocks.size(); i++) {
                 Block block = blocks.get(i);
                 List<String> expected = inMemory.get(i);

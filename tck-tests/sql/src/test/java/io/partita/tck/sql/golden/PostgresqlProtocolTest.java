@@ -52,18 +52,12 @@ class PostgresqlProtocolTest {
                 Statement statement = client.connection().createStatement()) {
             statement.setEscapeProcessing(false);
             statement.execute("SET TIME ZONE 'UTC'; SET application_name = ''");
-            String edition = "1";
             for (Block block : blocks) {
                 if (block.is("schema")) {
                     scenario.define(block);
                 } else if (block.is("data")) {
                     scenario.load(block);
                 } else if (isOfTheDialect(block)) {
-                    String wanted = Scenario.options(block).getOrDefault("edition", "1");
-                    if (!wanted.equals(edition)) {
-                        edition = wanted;
-                        statement.execute("SET partita.edition = " + edition);
-                    }
                     softly.assertThat(Report.essence(block.with(answer(statement, block))))
                             .as("line %d, %s", block.line(), block.title())
                             .isEqualTo(Report.essence(asSent(block)));

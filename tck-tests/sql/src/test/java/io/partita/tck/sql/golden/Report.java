@@ -58,7 +58,7 @@ final class Report {
         return sections;
     }
 
-    /** The part of an answer that all releases and protocols share. Messages, warnings, plans and costs may differ. */
+    /** The part of an answer that all protocols share. Messages, warnings, plans and costs may differ. */
     static List<String> essence(Block block) {
         if (block.has(ERROR)) {
             return List.of(ERROR, block.section(ERROR).get(0));

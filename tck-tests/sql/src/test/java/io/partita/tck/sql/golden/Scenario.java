@@ -28,7 +28,9 @@ final class Scenario implements AutoCloseable {
     /** An option of a statement that was refused half-way: {@code leaves = WHAT}. */
     private static final String LEAVES = "leaves";
 
-    private final Database database;
+    private final String url;
+    private final Map<String, String> properties;
+    private Database database;
     private Map<String, List<String>> before = Map.of();
 
     /** Whether the last judgement has found the tables equal to {@link #before}, and nothing has run since. */
@@ -36,12 +38,23 @@ final class Scenario implements AutoCloseable {
 
     /** On the database of a URL, whose connections have these properties unless a statement has others. */
     Scenario(String url, Map<String, String> properties) throws SQLException {
+        this.url = url;
+        this.properties = new LinkedHashMap<>(properties);
         this.database = new Database(url, properties);
     }
 
-    /** Executes what stands in a schema block, statements that end with a semicolon at the end of a line. */
+    /**
+     * Executes what stands in a schema block, statements that end with a semicolon at the end of a line. Its options
+     * hold for all connections from then on.
+     */
     void define(Block block) throws SQLException {
         isUnchanged = false;
+        if (block.has(Report.OPTIONS)) {
+            properties.putAll(options(block));
+            Database former = database;
+            database = new Database(url, properties);
+            former.close();
+        }
         for (String statement : (block.statement() + "\n").split(";\\s*\n", -1)) {
             if (!statement.isBlank()) {
                 database.execute(statement);
@@ -151,10 +164,10 @@ final class Scenario implements AutoCloseable {
     }
 
     private Connection connection(Block block) throws SQLException {
-        Map<String, String> properties = options(block);
-        properties.remove(ORACLE);
-        properties.remove(LEAVES);
-        return database.connection(properties);
+        Map<String, String> own = options(block);
+        own.remove(ORACLE);
+        own.remove(LEAVES);
+        return database.connection(own);
     }
 
     static Map<String, String> options(Block block) {
