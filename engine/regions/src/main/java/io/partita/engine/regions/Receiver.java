@@ -40,7 +40,7 @@ record Receiver(RegionParts parts) {
             throw StoreException.validation("Failed to create a the new replica of table with name: '" + table
                     + "' because one or more replicas already existed as tables.");
         }
-        ReplicaChanges.requireFeatures(parts);
+
         return RegionRequest.Reply.of(0);
     }
 

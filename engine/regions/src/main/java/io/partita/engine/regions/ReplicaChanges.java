@@ -20,15 +20,6 @@ import java.util.Map;
 /** Adds and drops replicas for clients. The texts are those of the service, where they are known. Safe for any number of threads. */
 record ReplicaChanges(RegionParts parts) {
 
-    static void requireFeatures(RegionParts parts) {
-        if (!parts.catalog().hasCommitTimes()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "Global tables need feature level 3; upgrade all nodes of region "
-                            + parts.peers().here());
-        }
-    }
-
     private Table table(String name, String region) {
         Table table = parts.catalog().refreshed().visible().table(name);
         String here = parts.peers().here();
@@ -52,7 +43,7 @@ record ReplicaChanges(RegionParts parts) {
 
     void add(String name, String region) {
         Table table = table(name, region);
-        requireFeatures(parts);
+
         check(table);
         List<String> members = new ArrayList<>(table.replication().others().keySet());
         members.add(parts.peers().here());

@@ -31,12 +31,9 @@ final class JdbcTransactionClient {
     private final Random random;
     private final long seed;
 
-    /** False while the cluster has a node of an older release. */
-    private final boolean hasSnapshots;
-
-    JdbcTransactionClient(Connection connection, ListHistory history, long seed, boolean hasSnapshots) {
+    JdbcTransactionClient(Connection connection, ListHistory history, long seed) {
         this.seed = seed;
-        this.hasSnapshots = hasSnapshots;
+
         this.connection = connection;
         this.history = history;
         this.random = new Random(seed);
@@ -91,9 +88,6 @@ final class JdbcTransactionClient {
 
     /** Reads all lists with one statement, in the table or in its index. To add an element after that takes a SERIALIZABLE transaction. */
     private void readRange(int appendCount) throws SQLException {
-        if (!hasSnapshots) {
-            return;
-        }
         String source = random.nextInt(4) == 0
                 ? "/*+ CONSISTENT SCAN(allow) */ id, l FROM lists WHERE kind || '' = 'list'"
                 : "id, l FROM \"lists\".\"by_kind\" WHERE kind = 'list'";
@@ -115,9 +109,6 @@ final class JdbcTransactionClient {
 
     /** The element depends on the locked list, although the transaction is READ COMMITTED. */
     private void lockAndAppend() throws SQLException {
-        if (!hasSnapshots) {
-            return;
-        }
         String list = items(1).get(0);
         Map<String, List<Integer>> reads = new HashMap<>();
         Map<String, Integer> appends = newElements(1);
@@ -133,7 +124,7 @@ final class JdbcTransactionClient {
 
     /** So many other items make the share of each replica set several pieces. */
     private void appendMany() throws SQLException {
-        if (!hasSnapshots || random.nextInt(4) > 0) {
+        if (random.nextInt(4) > 0) {
             return;
         }
         Map<String, Integer> appends = newElements(2);

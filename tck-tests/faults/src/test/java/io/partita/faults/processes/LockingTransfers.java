@@ -24,32 +24,51 @@ final class LockingTransfers implements AutoCloseable {
 
     private final String url;
     private final Set<String> failures = ConcurrentHashMap.newKeySet();
-    private final AtomicLong commits = new AtomicLong();
+
     private final List<CompletableFuture<Void>> clients = new ArrayList<>();
     private final AtomicLong longestNanos = new AtomicLong();
     private volatile boolean isStopped;
 
+    /** The commits of the clients of each driver. */
+    private final List<AtomicLong> commits = new ArrayList<>();
+
+    private final AtomicLong failed = new AtomicLong();
+
+    /** Opens connections with one driver. */
+    interface Connector {
+        Connection connect(String url) throws SQLException;
+    }
+
     LockingTransfers(ProcessCluster cluster) throws SQLException {
+        this(cluster, List.of(DriverManager::getConnection));
+    }
+
+    /** Each driver has a client at each node. */
+    LockingTransfers(ProcessCluster cluster, List<Connector> drivers) throws SQLException {
         this.url = cluster.patientUrlOfAll();
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT)");
+            statement.execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT, moves INT)");
             statement.execute("CREATE INDEX by_balance ON accounts (balance)");
             for (int id = 0; id < ACCOUNTS; id++) {
-                statement.execute("INSERT INTO accounts VALUES (" + id + ", 0)");
+                statement.execute("INSERT INTO accounts VALUES (" + id + ", 0, 0)");
             }
         }
-        for (int node = 0; node < cluster.size(); node++) {
-            Random random = new Random(node);
-            String own = cluster.patientUrlOfOnly(node, (node + 1) % cluster.size()) + "&writeLocks=true";
-            clients.add(
-                    CompletableFuture.runAsync(() -> run(own, random), task -> new Thread(task, "transfers").start()));
+        for (Connector driver : drivers) {
+            AtomicLong ofDriver = new AtomicLong();
+            commits.add(ofDriver);
+            for (int node = 0; node < cluster.size(); node++) {
+                Random random = new Random(clients.size());
+                String own = cluster.patientUrlOfOnly(node, (node + 1) % cluster.size()) + "&writeLocks=true";
+                clients.add(CompletableFuture.runAsync(
+                        () -> run(driver, own, random, ofDriver), task -> new Thread(task, "transfers").start()));
+            }
         }
     }
 
-    private void run(String address, Random random) {
+    private void run(Connector driver, String address, Random random, AtomicLong ofDriver) {
         while (!isStopped) {
-            try (Connection connection = DriverManager.getConnection(address);
+            try (Connection connection = driver.connect(address);
                     Statement statement = connection.createStatement()) {
                 connection.setAutoCommit(false);
                 while (!isStopped) {
@@ -58,10 +77,11 @@ final class LockingTransfers implements AutoCloseable {
                     add(statement, from, -1);
                     add(statement, random.nextInt(from + 1, ACCOUNTS), 1);
                     connection.commit();
-                    commits.incrementAndGet();
+                    ofDriver.incrementAndGet();
                     longestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
                 }
             } catch (SQLException failure) {
+                failed.incrementAndGet();
                 failures.add(failure.getSQLState() + " " + failure.getMessage());
             }
         }
@@ -69,7 +89,8 @@ final class LockingTransfers implements AutoCloseable {
 
     private static void add(Statement statement, int account, int amount) throws SQLException {
         int balance = number(statement, "SELECT balance FROM accounts WHERE id = " + account + " FOR UPDATE");
-        statement.execute("UPDATE accounts SET balance = " + (balance + amount) + " WHERE id = " + account);
+        statement.execute(
+                "UPDATE accounts SET balance = " + (balance + amount) + ", moves = moves + 1 WHERE id = " + account);
     }
 
     private static int number(Statement statement, String query) throws SQLException {
@@ -79,10 +100,17 @@ final class LockingTransfers implements AutoCloseable {
         }
     }
 
+    /** Waits for so many more commits, of which each driver has an equal share. */
     void awaitCommits(int count) throws Exception {
-        long enough = commits.get() + count;
-        Eventually.holds(
-                () -> assertThat(commits).as("commits beside %s", failures).hasValueGreaterThanOrEqualTo(enough));
+        List<Long> enough = commits.stream()
+                .map(each -> each.get() + count / commits.size())
+                .toList();
+        for (int driver = 0; driver < commits.size(); driver++) {
+            AtomicLong ofDriver = commits.get(driver);
+            long least = enough.get(driver);
+            Eventually.holds(
+                    () -> assertThat(ofDriver).as("commits beside %s", failures).hasValueGreaterThanOrEqualTo(least));
+        }
     }
 
     void place(String placement) throws SQLException {
@@ -114,7 +142,7 @@ final class LockingTransfers implements AutoCloseable {
         return Duration.ofNanos(longestNanos.getAndSet(0));
     }
 
-    /** Stops the clients, checks that no money was lost, and returns the SQLSTATEs and messages of their failures. */
+    /** Stops the clients, checks that no money and no commit was lost, and returns the SQLSTATEs and messages of their failures. */
     Set<String> finish() throws SQLException {
         close();
         try (Connection connection = DriverManager.getConnection(url + "&scanPolicy=allow");
@@ -122,6 +150,10 @@ final class LockingTransfers implements AutoCloseable {
             assertThat(number(statement, "SELECT SUM(balance) FROM accounts")).isZero();
             assertThat(number(statement, "SELECT COUNT(*) + SUM(balance) FROM accounts.by_balance"))
                     .isEqualTo(ACCOUNTS);
+            long acknowledged = commits.stream().mapToLong(AtomicLong::get).sum();
+            // A transfer that has failed may have an unknown outcome.
+            assertThat((long) number(statement, "SELECT SUM(moves) FROM accounts"))
+                    .isBetween(2 * acknowledged, 2 * (acknowledged + failed.get()));
         }
         return failures;
     }

@@ -92,7 +92,7 @@ class ProcessFaultsTest {
         cluster.start();
         List<Request> history;
         try (Load load = new Load(cluster, CLIENTS, seed);
-                TransactionLoad transactions = new TransactionLoad(cluster, seed, true)) {
+                TransactionLoad transactions = new TransactionLoad(cluster, seed)) {
             load.awaitWrites(WARM_UP);
             transactions.awaitAnswers(TRANSACTIONS);
             happen(faults, cluster, load, new Random(seed));

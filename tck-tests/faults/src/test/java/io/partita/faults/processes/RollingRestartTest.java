@@ -2,11 +2,9 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.faults.processes.LockingTransfers.Connector;
 import io.partita.faults.processes.Request.Outcome;
-import io.partita.tck.fixtures.Eventually;
-import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -24,8 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** All processes are stopped and started again, one after the other, and no client is told of a failure. */
 @Tag("cluster")
@@ -47,121 +43,95 @@ class RollingRestartTest {
     }
 
     @Test
-    @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void transactionsBeginWhenTheLastNodeIsUpgraded() throws Exception {
+    void upgradesFromTheLastRelease() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            install(cluster, ReleasedJar.of("0.1.0"));
+            installLastRelease(cluster);
             restartAll(
                     cluster,
-                    () -> assertThatThrownBy(() -> commitTwoItems(cluster))
-                            .hasMessageContaining("has no transactions"));
+                    () -> assertThatCode(() -> checkTransactions(cluster)).doesNotThrowAnyException());
             commitTwoItems(cluster);
-            checkTransactions(cluster, true);
+            TransactionLoad.dropTables(cluster);
+            checkTransactions(cluster);
         }
     }
 
-    @Test
-    @Tag("extended")
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void snapshotsBeginWhenTheLastNodeIsUpgraded() throws Exception {
-        upgradeBesideTransactions(ReleasedJar.of("0.2.0"), false);
-    }
-
-    @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void upgradesFromTheLastRelease() throws Exception {
-        upgradeBesideTransactions(ReleasedJar.of(ReleasedJar.LAST), true);
-    }
-
-    @Test
-    @Tag("extended")
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void upgradesFromTheReleaseBeforeOrderedKeys() throws Exception {
-        upgradeBesideTransactions(ReleasedJar.of("0.3.0"), true);
-    }
-
-    @Test
-    @Tag("extended")
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void upgradesFromTheReleaseBeforeConversions() throws Exception {
-        upgradeBesideTransactions(ReleasedJar.of("0.4.0"), true);
-    }
-
     /** Two holders of one lock would overwrite each other's balances. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Test
     @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void noLockTimesOut(boolean isUpgrade) throws Exception {
+    void noLockTimesOut() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            if (isUpgrade) {
-                install(cluster, ReleasedJar.of("0.5.0"));
-            }
             cluster.start();
             try (LockingTransfers transfers = new LockingTransfers(cluster)) {
                 for (int node = 0; node < cluster.size(); node++) {
-                    transfers.awaitCommits(TRANSACTIONS);
-                    cluster.node(node).stop();
-                    cluster.node(node).awaitEnd();
-                    transfers.awaitCommits(TRANSACTIONS);
-                    cluster.node(node).install(System.getProperty("java.class.path"));
-                    cluster.node(node).start();
-                    cluster.awaitReady(node);
+                    restart(cluster, transfers, node);
                 }
-                // Only a cluster whose locks lie with their rows takes the option.
-                Eventually.holds(
-                        () -> assertThatCode(() -> transfers.place("colocated")).doesNotThrowAnyException());
-                transfers.awaitCommits(TRANSACTIONS);
                 assertThat(transfers.finish()).noneMatch(failure -> failure.startsWith("55P03"));
             }
         }
     }
 
-    /** All clients begin at the upgraded node, which can run no draft yet. */
     @Test
-    @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void migrationsGoOnBeforeTheClusterHasForks() throws Exception {
-        String jar = ReleasedJar.of("0.5.0");
-        // It stays open, because the threads of a driver outlive its connections.
-        Driver released = new URLClassLoader(
-                        new URL[] {Path.of(jar).toUri().toURL()}, ClassLoader.getPlatformClassLoader())
-                .loadClass("io.partita.jdbc.PartitaDriver")
-                .asSubclass(Driver.class)
-                .getConstructor()
-                .newInstance();
+    void driversOfBothReleasesLoseNoTransferInAnUpgrade() throws Exception {
+        List<Connector> drivers = List.of(DriverManager::getConnection, driverOfLastRelease());
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            cluster.node(1).install(jar);
-            cluster.node(2).install(jar);
-            int port = FreePorts.one();
-            cluster.addOptions(0, "pg-port = " + port + "\nedition = 2\n");
+            installLastRelease(cluster);
             cluster.start();
-            String all = cluster.patientUrlOfAll();
-            String upgraded = cluster.patientUrlOfOnly(0);
-            Driver current = DriverManager.getDriver(all);
-            migrate(current, all, "in_session");
-            migrate(current, all + "&execution=driver", "in_driver");
-            migrate(released, upgraded + "&execution=server", "of_released");
-            String ofPort = "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=any";
-            migrate(DriverManager.getDriver(ofPort), ofPort, "at_port");
-            assertThatThrownBy(() -> migrate(current, upgraded, "refused"))
-                    .hasMessageContaining("finish the upgrade")
-                    .hasFieldOrPropertyWithValue("SQLState", "42P99");
-            try (Connection connection = DriverManager.getConnection(all);
-                    Statement statement = connection.createStatement()) {
-                assertThat(statement.executeUpdate("DELETE FROM refused")).isZero();
+            try (LockingTransfers transfers = new LockingTransfers(cluster, drivers)) {
+                for (int node = 0; node < cluster.size(); node++) {
+                    restart(cluster, transfers, node);
+                }
+                assertThat(transfers.finish()).noneMatch(failure -> failure.startsWith("55P03"));
             }
         }
     }
 
-    private static void migrate(Driver driver, String url, String table) throws SQLException {
-        try (Connection connection = driver.connect(url + "&edition=2&maxIntermediateBytes=200000", new Properties());
+    @Test
+    @Tag("extended")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void driversOfBothReleasesMigrateThroughNodesOfBoth() throws Exception {
+        Connector released = driverOfLastRelease();
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            installLastRelease(cluster);
+            cluster.node(0).install(System.getProperty("java.class.path"));
+            cluster.start();
+            for (int node = 0; node < 2; node++) {
+                migrate(DriverManager::getConnection, cluster.patientUrlOfOnly(node), "of_current_" + node);
+                migrate(released, cluster.patientUrlOfOnly(node), "of_released_" + node);
+            }
+        }
+    }
+
+    /** It connects as the manual of its release says, and stays open, because the threads of a driver outlive its connections. */
+    private static Connector driverOfLastRelease() throws Exception {
+        URL jar = Path.of(ReleasedJar.of(ReleasedJar.LAST)).toUri().toURL();
+        Driver released = new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader())
+                .loadClass("io.partita.jdbc.PartitaDriver")
+                .asSubclass(Driver.class)
+                .getConstructor()
+                .newInstance();
+        return url -> released.connect(url + "&edition=3", new Properties());
+    }
+
+    private static void restart(ProcessCluster cluster, LockingTransfers transfers, int node) throws Exception {
+        transfers.awaitCommits(TRANSACTIONS);
+        cluster.node(node).stop();
+        cluster.node(node).awaitEnd();
+        transfers.awaitCommits(TRANSACTIONS);
+        cluster.node(node).install(System.getProperty("java.class.path"));
+        cluster.node(node).start();
+        cluster.awaitReady(node);
+        transfers.awaitCommits(TRANSACTIONS);
+    }
+
+    private static void migrate(Connector driver, String url, String table) throws SQLException {
+        try (Connection connection = driver.connect(url + "&maxIntermediateBytes=200000");
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, wide TEXT)");
             // So many rows do not fit one commit with that memory.
-            executeAcrossHandovers(
-                    statement,
+            statement.execute(
                     "INSERT INTO " + table + " SELECT n, repeat('x', 1000) FROM generate_series(2, 1000) g (n)");
             connection.setAutoCommit(false);
             statement.execute("INSERT INTO " + table + " VALUES (1, 'x')");
@@ -173,41 +143,14 @@ class RollingRestartTest {
         }
     }
 
-    /** Nodes of 0.5.0 hand leadership over soon after their start, and do not wait for the holders of locks. */
-    private static void executeAcrossHandovers(Statement statement, String text) throws SQLException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                statement.execute(text);
-                return;
-            } catch (SQLException failure) {
-                if (attempt == 3 || !failure.getMessage().contains("has lost the lock of the table")) {
-                    throw failure;
-                }
-            }
-        }
-    }
-
-    private void upgradeBesideTransactions(String jar, boolean hasSnapshots) throws Exception {
-        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            install(cluster, jar);
-            restartAll(
-                    cluster,
-                    () -> assertThatCode(() -> checkTransactions(cluster, hasSnapshots))
-                            .doesNotThrowAnyException());
-            commitTwoItems(cluster);
-            TransactionLoad.dropTables(cluster);
-            checkTransactions(cluster, true);
-        }
-    }
-
-    private static void install(ProcessCluster cluster, String jar) {
+    private static void installLastRelease(ProcessCluster cluster) {
         for (int node = 0; node < cluster.size(); node++) {
-            cluster.node(node).install(jar);
+            cluster.node(node).install(ReleasedJar.of(ReleasedJar.LAST));
         }
     }
 
-    private static void checkTransactions(ProcessCluster cluster, boolean hasSnapshots) throws Exception {
-        try (TransactionLoad transactions = new TransactionLoad(cluster, 1, hasSnapshots)) {
+    private static void checkTransactions(ProcessCluster cluster) throws Exception {
+        try (TransactionLoad transactions = new TransactionLoad(cluster, 1)) {
             transactions.awaitAnswers(TRANSACTIONS);
             transactions.check();
         }

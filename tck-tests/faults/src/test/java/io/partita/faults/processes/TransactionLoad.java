@@ -29,12 +29,12 @@ final class TransactionLoad implements AutoCloseable {
     private final List<CompletableFuture<Void>> ends = new ArrayList<>();
     private final SchemaHistory schemaHistory = new SchemaHistory();
     private final AtomicInteger padded = new AtomicInteger();
-    private final boolean hasSnapshots;
+
     private volatile boolean stopped;
 
-    TransactionLoad(ProcessCluster cluster, long seed, boolean hasSnapshots) throws SQLException {
+    TransactionLoad(ProcessCluster cluster, long seed) throws SQLException {
         this.cluster = cluster;
-        this.hasSnapshots = hasSnapshots;
+
         try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE lists (id STRING PARTITION KEY, kind STRING, INDEX by_kind (kind))");
@@ -64,13 +64,11 @@ final class TransactionLoad implements AutoCloseable {
     private void run(int node, long seed) {
         try (Connection connection =
                 DriverManager.getConnection(cluster.urlFrom(node) + (node % 2 == 0 ? "" : "&execution=driver"))) {
-            JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);
+            JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed);
             JdbcSchemaClient schemas = new JdbcSchemaClient(connection, schemaHistory, seed);
             while (!stopped) {
                 client.step();
-                if (hasSnapshots) {
-                    schemas.step();
-                }
+                schemas.step();
                 pad(connection);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -116,7 +114,7 @@ final class TransactionLoad implements AutoCloseable {
         stopped = true;
         ends.forEach(CompletableFuture::join);
         try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll())) {
-            JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0, hasSnapshots);
+            JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<String, List<Integer>> last = reader.readAll();
             while (last == null || !reader.audit()) {

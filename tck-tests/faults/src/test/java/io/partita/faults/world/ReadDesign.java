@@ -2,11 +2,12 @@ package io.partita.faults.world;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -19,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -33,7 +35,7 @@ enum ReadDesign {
     SLOW_MARKS,
     /** The same with a planted defect: no mark counts as overtaken. */
     UNCHECKED_MARKS,
-    /** As in a cluster with a node of 0.3.0. */
+    /** The last resort of the product, for every snapshot. */
     PAUSES,
     /** The same, but each request has a state of its own, which covers only the keys of a batch. */
     PAUSES_OF_KEYS,
@@ -58,14 +60,12 @@ enum ReadDesign {
         }
     }
 
-    private record AtLevel(Catalog catalog, int featureLevel) implements CatalogSource {}
-
     private ItemStore rival(NodeProcess node, Scheduler scheduler) {
         Random random = scheduler.random();
-        CatalogSource catalog = new AtLevel(
-                node.catalog(),
-                this == SLOW_MARKS || this == UNCHECKED_MARKS ? FeatureLevel.CURRENT : FeatureLevel.COMMIT_TIMES);
-        ReplicaSets sets = id -> withOwnSteps(node.replicaSets().set(id), scheduler);
+        Catalog known = node.catalog();
+        CatalogSource catalog = () -> known;
+        Set<Long> refused = new HashSet<>();
+        ReplicaSets sets = id -> withOwnSteps(node.replicaSets().set(id), scheduler, refused);
         InstantSource date = () -> Instant.EPOCH;
         return new RoutedStore(
                 catalog,
@@ -76,17 +76,28 @@ enum ReadDesign {
                 random::nextLong);
     }
 
-    private ReplicaSet withOwnSteps(ReplicaSet set, Scheduler scheduler) {
+    private ReplicaSet withOwnSteps(ReplicaSet set, Scheduler scheduler, Set<Long> refused) {
         return (ReplicaSet) Proxy.newProxyInstance(
                 ReplicaSet.class.getClassLoader(),
                 new Class<?>[] {ReplicaSet.class},
                 (proxy, method, arguments) -> arguments[0] instanceof ViewStep step
-                        ? step(set, step, scheduler)
-                        : method.invoke(set, arguments));
+                        ? step(set, step, scheduler, refused)
+                        : this == PAUSES_OF_KEYS && method.getName().equals("check")
+                                ? Pending.of(false)
+                                : method.invoke(set, arguments));
     }
 
-    private Pending<Long> step(ReplicaSet set, ViewStep step, Scheduler scheduler) {
-        if (this == COMMIT_TIME && step instanceof ViewStep.Open open) {
+    /** @param refused the views that a design without marks has kept from the replica sets, as if writes had overtaken them */
+    private Pending<Long> step(ReplicaSet set, ViewStep step, Scheduler scheduler, Set<Long> refused) {
+        if (this != SLOW_MARKS
+                && this != UNCHECKED_MARKS
+                && step instanceof ViewStep.Open open
+                && open.turn() == null) {
+            refused.add(open.id());
+            return Pending.failed(new StoreException(ErrorCode.TRANSACTION_CONFLICT, "The design has no marks"));
+        } else if (step instanceof ViewStep.Release release && refused.contains(release.id())) {
+            return Pending.of(0L);
+        } else if (this == COMMIT_TIME && step instanceof ViewStep.Open open) {
             return set.step(new ViewStep.Open(
                     open.id(), open.turn(), open.ranges(), ViewStep.Basis.COMMIT_TIME, open.maxAge(), open.lease()));
         } else if (step instanceof ViewStep.Mark && scheduler.random().nextInt(3) == 0) {

@@ -1,7 +1,6 @@
 package io.partita.faults.world;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.KeyCondition;
@@ -18,7 +17,6 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +108,7 @@ final class SnapshotClient {
 
     private void checkIsOfAFault(StoreException failure) {
         switch (failure.code()) {
-            case UNAVAILABLE, UNKNOWN_OUTCOME, SNAPSHOT_GONE, NOT_SUPPORTED ->
+            case UNAVAILABLE, UNKNOWN_OUTCOME, SNAPSHOT_GONE ->
                 cluster.network()
                         .scheduler()
                         .note("failed snapshot", failure.code().name());
@@ -122,14 +120,7 @@ final class SnapshotClient {
         if (random.nextInt(4) == 0) {
             cluster.network().scheduler().pause(Duration.ofMillis(random.nextInt(200)));
         }
-        return new Asking<>(cluster, cluster.anySite(), process -> {
-                    // Below this level a request reads the current state, of which nothing is promised.
-                    if (process.state().featureLevel() < FeatureLevel.COMMIT_TIMES) {
-                        throw new StoreException(ErrorCode.NOT_SUPPORTED, "The node knows of no snapshots yet");
-                    }
-                    return operation.apply(process.store());
-                })
-                .answer();
+        return new Asking<>(cluster, cluster.anySite(), process -> operation.apply(process.store())).answer();
     }
 
     /** What one snapshot has shown. */

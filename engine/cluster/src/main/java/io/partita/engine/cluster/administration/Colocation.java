@@ -8,7 +8,6 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Work;
@@ -45,7 +44,7 @@ final class Colocation {
         ClusterState state = metadata.state();
         Catalog catalog = metadata.catalog();
         List<Long> versions = List.of(catalog.version(), state.version());
-        if (state.featureLevel() < FeatureLevel.RUNS || catalog.tables().isEmpty() || versions.equals(settled)) {
+        if (catalog.tables().isEmpty() || versions.equals(settled)) {
             return false;
         }
         Placement open = PlacementPolicy.ofNewPartitions(state, catalog);

@@ -8,7 +8,6 @@ import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
@@ -133,9 +132,7 @@ final class ReplicaSetRetirement implements Worker {
     }
 
     private boolean hasShares(ClusterState state, int replicaSetId) {
-        return state.featureLevel() >= FeatureLevel.COMMIT_TIMES
-                && TokenSpreading.remains(sets, replicaSetId, state.tokenHomes())
-                        .hasShares();
+        return TokenSpreading.remains(sets, replicaSetId, state.tokenHomes()).hasShares();
     }
 
     private boolean hasJournals(Catalog catalog, int replicaSetId) {

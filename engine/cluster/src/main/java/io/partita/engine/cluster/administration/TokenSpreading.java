@@ -5,7 +5,6 @@ import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -56,8 +55,7 @@ final class TokenSpreading {
 
     private TokenHomes spread(ClusterState state) {
         TokenHomes homes = state.tokenHomes();
-        if (state.featureLevel() < FeatureLevel.COMMIT_TIMES
-                || state.sets().stream().anyMatch(set -> set.state() == ReplicaSetMembers.State.CREATING)) {
+        if (state.sets().stream().anyMatch(set -> set.state() == ReplicaSetMembers.State.CREATING)) {
             return homes;
         }
         ReplicaSetMembers leaving = surplus.get();

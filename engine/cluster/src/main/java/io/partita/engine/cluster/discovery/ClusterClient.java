@@ -12,6 +12,7 @@ import io.partita.engine.messaging.Messenger;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
 import io.partita.engine.partitions.metadata.SealedCredentials;
+import io.partita.engine.partitions.metadata.StoredLevels;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -94,14 +95,14 @@ public final class ClusterClient {
         });
     }
 
-    /** Asks another process for the highest {@link FeatureLevel} that it supports. */
+    /** Asks another process for the highest {@link FeatureLevel} that it supports. Every release answers, so that one that is too old can be refused by name. */
     public Pending<Integer> supportedLevel(HostAndPort to) {
         return ask(to, new ClusterRequest.SupportedLevel())
                 .map(ClusterClient::level)
                 .recover(failure -> {
-                    // A node reports a request that it does not know as damaged.
+                    // Release 0.1.0 does not know the request, and reports it as damaged.
                     if (failure.code() == ErrorCode.CORRUPTION) {
-                        return FeatureLevel.INITIAL;
+                        return StoredLevels.INITIAL;
                     }
                     throw failure;
                 });
@@ -123,10 +124,10 @@ public final class ClusterClient {
 
     /** Asks another node to learn a version of the catalog. The answer is false if that node may still rely on an older one. */
     public Pending<Boolean> announce(HostAndPort to, long catalog) {
-        // A node before release 0.5.0 reports the request as damaged, and holds no lease.
+
         return ask(to, new ClusterRequest.Announcement(catalog))
                 .map(empty -> true)
-                .recover(failure -> failure.code() == ErrorCode.CORRUPTION);
+                .recover(failure -> false);
     }
 
     /** Asks the registry of sessions of another node. */
@@ -141,10 +142,10 @@ public final class ClusterClient {
         return ask(to, new ClusterRequest.UsedCapacity(report));
     }
 
-    /** Release 0.2.0 sends an empty answer, and ignores the content of the answers that it receives. */
+    /** Release 0.2.0 sends an empty answer. */
     private static int level(byte[] answer) {
         return answer.length == 0
-                ? FeatureLevel.TRANSACTIONS
+                ? StoredLevels.TRANSACTIONS
                 : new ByteReader(answer, 0, answer.length, "A feature level").readVariableInt();
     }
 

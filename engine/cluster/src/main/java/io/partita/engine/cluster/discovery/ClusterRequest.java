@@ -42,10 +42,10 @@ sealed interface ClusterRequest {
     /** How all replicas of the process are. */
     record Replicas() implements ClusterRequest {}
 
-    /** Asks for the highest feature level of the process. Release 0.1.0 does not know this request. */
+    /** Asks for the highest feature level of the process. */
     record SupportedLevel() implements ClusterRequest {}
 
-    /** Reports the capacity that the clients of the sender have used. It needs feature level 3. */
+    /** Reports the capacity that the clients of the sender have used. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record UsedCapacity(byte[] report) implements ClusterRequest {}
 
@@ -55,9 +55,9 @@ sealed interface ClusterRequest {
     /** Asks the registry of sessions of a node. */
     record OfSessions(ActivityRequest request) implements ClusterRequest {}
 
-    /** Asks how busy a node is. It needs feature level 6. */
+    /** Asks how busy a node is. */
     record OfUsage() implements ClusterRequest {}
 
-    /** Asks a node to prove that it has the key of some credentials. With none, it is to put those of the cluster in force. It needs feature level 6. */
+    /** Asks a node to prove that it has the key of some credentials. With none, it is to put those of the cluster in force. */
     record OfCredentials(SealedCredentials proposed) implements ClusterRequest {}
 }

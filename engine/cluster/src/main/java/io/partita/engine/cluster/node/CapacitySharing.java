@@ -36,7 +36,7 @@ final class CapacitySharing {
     /** Ends a round of metering. It waits for no answer. For one thread. */
     void step() {
         byte[] report = capacity.endRound();
-        if (report.length == 0 || !view.hasCommitTimes()) {
+        if (report.length == 0) {
             return;
         }
         for (ClusterNode other : view.state().nodes()) {

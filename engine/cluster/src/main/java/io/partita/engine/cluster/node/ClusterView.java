@@ -2,7 +2,6 @@ package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.DatabaseHome;
@@ -40,8 +39,6 @@ final class ClusterView implements CatalogSource, Metadata {
     /** Together as long as a leader may need to be elected, several times over. */
     private static final int ATTEMPTS = 200;
 
-    private static final int TRANSACTION_ATTEMPTS = 40;
-
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final HostedReplicas hosted;
@@ -52,6 +49,7 @@ final class ClusterView implements CatalogSource, Metadata {
     private final Waiting waiting;
     private final CatalogLease lease;
     private final AtomicReference<ClusterKnowledge> told = new AtomicReference<>(ClusterKnowledge.NOTHING);
+    private volatile boolean hasPeerLevel;
 
     /**
      * A view that knows nothing yet but what this process's replica knows.
@@ -169,22 +167,12 @@ final class ClusterView implements CatalogSource, Metadata {
         }
     }
 
-    /**
-     * Returns the state when transactions are allowed; a new cluster allows them soon.
-     *
-     * @throws StoreException UNAVAILABLE if a node does not know them
-     */
-    ClusterState awaitTransactions() {
-        for (int attempt = 1;
-                featureLevel() < FeatureLevel.TRANSACTIONS
-                        && refreshedState().featureLevel() < FeatureLevel.TRANSACTIONS;
-                attempt++) {
-            if (attempt == TRANSACTION_ATTEMPTS) {
-                throw new StoreException(ErrorCode.UNAVAILABLE, RefusalTexts.NO_TRANSACTIONS_YET);
-            }
-            waiting.pause(PAUSE);
+    /** Whether the cluster is known to have reached {@link FeatureLevel#OLDEST_PEER}. */
+    boolean hasPeerLevel() {
+        if (!hasPeerLevel && state().featureLevel() >= FeatureLevel.OLDEST_PEER) {
+            hasPeerLevel = true;
         }
-        return state();
+        return hasPeerLevel;
     }
 
     private static boolean isActive(ReplicaSetMembers set) {
@@ -284,11 +272,6 @@ final class ClusterView implements CatalogSource, Metadata {
     /** What was asked for, or why it is not there. */
     <T extends @Nullable Object> T await(Pending<T> answer) {
         return waiting.await(answer);
-    }
-
-    @Override
-    public int featureLevel() {
-        return state().featureLevel();
     }
 
     @Override

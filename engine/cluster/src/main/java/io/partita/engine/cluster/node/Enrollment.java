@@ -8,6 +8,7 @@ import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.Work;
 import java.util.ArrayList;
@@ -133,6 +134,7 @@ final class Enrollment {
         try {
             view.change(
                     new MetadataCommand.FoundCluster(new ClusterIdentity("c-" + random.newId(), identity.cluster())));
+            view.change(new MetadataCommand.RaiseFeatureLevel(FeatureLevel.OLDEST_PEER));
         } catch (StoreException e) {
             // FOREIGN_DATA: somebody else who led was faster.
             if (e.code() != ErrorCode.FOREIGN_DATA) {

@@ -1,6 +1,8 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.OldestPeer;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterClient;
@@ -8,45 +10,130 @@ import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
-import java.util.ArrayList;
-import java.util.List;
+import io.partita.engine.partitions.metadata.NodeRegistration;
+import io.partita.engine.partitions.partition.transactions.LedgerState;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * Raises the feature level of the cluster when all nodes support a higher one. A replica would stop at a command that it
- * does not know, and a router could not read the items.
+ * Keeps nodes of releases that are too old apart from this one, and raises the feature level when all nodes support a higher one. A replica would
+ * stop at a command that it does not know, and a router could not read the items.
+ *
+ * <p>In a cluster below {@link FeatureLevel#OLDEST_PEER}, a node asks all others before it writes anything that their release might not know.
+ * The leader of the metadata set raises the level once the open transactions of the ledger have ended.
  */
 final class FeatureUpgrade {
     private final ClusterView view;
     private final ClusterClient client;
     private final NodeDirectory directory;
+    private final HostedReplicas hosted;
+    private final Consumer<StoreException> onRefused;
+    private volatile boolean haveAllAnswered;
 
-    FeatureUpgrade(ClusterView view, ClusterClient client, NodeDirectory directory) {
-        this.directory = directory;
+    /** @param onRefused gets the reason why this process has to leave its cluster alone */
+    FeatureUpgrade(
+            ClusterView view,
+            ClusterClient client,
+            NodeDirectory directory,
+            HostedReplicas hosted,
+            Consumer<StoreException> onRefused) {
         this.view = view;
         this.client = client;
+        this.directory = directory;
+        this.hosted = hosted;
+        this.onRefused = onRefused;
     }
 
-    /** @throws StoreException if a node does not answer; to be tried again */
+    /** Whether no node of the cluster is too old for the commands of this one. Safe for any number of threads. */
+    boolean isAmongPeers() {
+        return haveAllAnswered || view.hasPeerLevel();
+    }
+
+    /**
+     * Checks a node that wants to register, which it does at each start. Safe for any number of threads.
+     *
+     * @throws StoreException RESOURCE_IN_USE if it is too old, on which every release stops; UNAVAILABLE if it does not answer
+     */
+    void admit(NodeRegistration node) {
+        int level = await(node, ask(node));
+        if (level < FeatureLevel.OLDEST_PEER) {
+            throw tooOld(node, level);
+        }
+    }
+
+    /**
+     * Does what has to be done next, if anything. For one thread.
+     *
+     * @throws StoreException if a node does not answer; to be tried again
+     */
     void step() {
         ClusterState state = view.state();
-        directory.follow(state.featureLevel());
         boolean isFormed = state.set(ClusterState.METADATA_SET_ID) != null;
-        if (state.featureLevel() < FeatureLevel.CURRENT && isFormed && view.leads()) {
+        if (view.hasPeerLevel()) {
+            directory.raiseVersion();
+        }
+        if (state.featureLevel() < FeatureLevel.CURRENT && isFormed && (view.leads() || !isAmongPeers())) {
             int level = commonLevel(state);
-            if (level > state.featureLevel()) {
+            directory.raiseVersion();
+            haveAllAnswered = true;
+            if (level > state.featureLevel() && leadsEmptyLedger()) {
                 view.change(new MetadataCommand.RaiseFeatureLevel(level));
             }
         }
     }
 
+    private boolean leadsEmptyLedger() {
+        return hosted.ledReplicas().stream()
+                .anyMatch(replica -> replica.replicaSetId() == ClusterState.METADATA_SET_ID
+                        && LedgerState.read(replica.store()).transactions() == 0);
+    }
+
     private int commonLevel(ClusterState state) {
-        List<Pending<Integer>> answers = new ArrayList<>();
+        Map<NodeRegistration, Pending<Integer>> answers = new LinkedHashMap<>();
         for (ClusterNode node : state.nodes()) {
             if (node.state() != ClusterNode.State.LEFT) {
-                answers.add(client.supportedLevel(
-                        HostAndPort.parse(node.registration().messages())));
+                answers.put(node.registration(), ask(node.registration()));
             }
         }
-        return answers.stream().map(view::await).reduce(FeatureLevel.CURRENT, Math::min);
+        // A silent node must not hide one that is too old.
+        answers.forEach((node, answer) -> {
+            int level = view.await(answer.recover(silent -> FeatureLevel.CURRENT));
+            if (level < FeatureLevel.OLDEST_PEER) {
+                StoreException refusal = tooOld(node, level);
+                onRefused.accept(refusal);
+                throw refusal;
+            }
+        });
+        return answers.entrySet().stream()
+                .map(answer -> await(answer.getKey(), answer.getValue()))
+                .reduce(FeatureLevel.CURRENT, Math::min);
+    }
+
+    private Pending<Integer> ask(NodeRegistration node) {
+        return client.supportedLevel(HostAndPort.parse(node.messages()));
+    }
+
+    private int await(NodeRegistration node, Pending<Integer> answer) {
+        try {
+            return view.await(answer);
+        } catch (StoreException silent) {
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE,
+                    "Node " + node.id() + " does not answer at " + node.messages() + ", so its release is unknown",
+                    silent);
+        }
+    }
+
+    private static StoreException tooOld(NodeRegistration node, int level) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                String.format(
+                        Locale.ROOT,
+                        "Node %s runs a release before %s (feature level %d), and another node runs a release after %2$s. Upgrade all nodes to %2$s first, or stop all nodes and start them with the new release",
+                        node.id(),
+                        OldestPeer.RELEASE,
+                        level));
     }
 }

@@ -20,8 +20,6 @@ import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.lock.Tenure;
-import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
@@ -145,14 +143,8 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
     }
 
     private Tenure tenure(int id) {
-        ClusterState state = metadata.state();
         return new Tenure(
-                id,
-                group.leadingTerm(),
-                state.tokenHomes(),
-                state.featureLevel() < FeatureLevel.RUNS
-                        ? null
-                        : new Tenure.Catalogs(group.replica().catalog(), metadata.catalog()));
+                id, group.leadingTerm(), new Tenure.Catalogs(group.replica().catalog(), metadata.catalog()));
     }
 
     private void wake() {
@@ -191,15 +183,10 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
         }
     }
 
-    /** The term in which this replica witnesses reads; 0 while a node may not know witnesses. */
-    long witnessTerm() {
-        return metadata.state().featureLevel() < FeatureLevel.ORDERED_KEYS ? 0 : group.witnessTerm();
-    }
-
     @Override
     public boolean needsWitness() {
         ReplicaSetMembers members = metadata.state().set(group.replica().replicaSetId());
-        return members != null && members.nodes().size() > 1 && witnessTerm() > 0 && group.isLeader();
+        return members != null && members.nodes().size() > 1 && group.witnessTerm() > 0 && group.isLeader();
     }
 
     @Override

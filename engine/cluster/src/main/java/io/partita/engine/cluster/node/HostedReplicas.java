@@ -132,7 +132,7 @@ final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
     @Override
     public long witnessTerm(int id) {
         HostedReplica hosted = groups.get(id);
-        return hosted == null ? 0 : hosted.witnessTerm();
+        return hosted == null ? 0 : hosted.group().witnessTerm();
     }
 
     @Override

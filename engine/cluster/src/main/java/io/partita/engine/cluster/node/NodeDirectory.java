@@ -5,7 +5,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.environment.NodeDisk;
 import io.partita.engine.cluster.environment.Randomness;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
@@ -33,6 +32,7 @@ final class NodeDirectory {
     private static final String ID = "directory ";
 
     private static final String FIRST_VERSION = "partita node\nversion 1\n";
+    private static final String NEWEST_VERSION = "partita node\nversion 4\n";
 
     /** Version 2 may have ordered keys, version 3 conversions, and version 4 runs and forks. An older release would take such replicas for damaged. */
     private static final Pattern KNOWN_VERSION = Pattern.compile("^partita node\nversion ([1-4])\n");
@@ -40,7 +40,7 @@ final class NodeDirectory {
     private final NodeDisk disk;
     private final Path path;
     private final String id;
-    private int version = 1;
+    private boolean isRaised;
 
     private NodeDirectory(NodeDisk disk, String id) {
         this.disk = disk;
@@ -78,15 +78,14 @@ final class NodeDirectory {
                 "The directory " + path + " " + why + ". Name the directory of this node, or an empty one");
     }
 
-    /** Keeps older releases out, once the cluster has a feature level that they would misread. For one thread. */
-    void follow(int featureLevel) {
-        int needed = Math.max(1, 2 + Math.min(featureLevel, FeatureLevel.RUNS) - FeatureLevel.ORDERED_KEYS);
-        if (version < needed) {
+    /** Keeps the releases before 0.6.0 out, which would misread what this one writes. For one thread. */
+    void raiseVersion() {
+        if (!isRaised) {
             Matcher found = KNOWN_VERSION.matcher(Objects.requireNonNullElse(disk.read(path.resolve(IDENTITY)), ""));
-            if (found.find() && Integer.parseInt(found.group(1)) < needed) {
-                disk.write(path.resolve(IDENTITY), found.replaceFirst("partita node\nversion " + needed + "\n"));
+            if (found.find() && !found.group().equals(NEWEST_VERSION)) {
+                disk.write(path.resolve(IDENTITY), found.replaceFirst(NEWEST_VERSION));
             }
-            version = needed;
+            isRaised = true;
         }
     }
 

@@ -100,6 +100,7 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterReplicaSets sets;
     private final Supplier<List<HostAndPort>> others;
     private final ClusterView view;
+    private final FeatureUpgrade upgrade;
     private final UsageWatch usage;
     private final CredentialsFeed credentials;
     private final CatalogChanges changes;
@@ -135,10 +136,12 @@ public final class NodeProcess implements AutoCloseable {
         this.usage = new UsageWatch(environment.processorLoad(), client);
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
+        this.upgrade = new FeatureUpgrade(view, client, directory, hosted, refusal::complete);
         this.credentials = new CredentialsFeed(view);
+        CatalogSource served = new ServedCatalog(view, scheduler);
         this.changes = new AdoptedChanges(
-                new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
-        CatalogSource published = new PublishedTables(view);
+                new MetadataChanges(metadata, view, scheduler), served, view::formed, new Adoption(sets));
+        CatalogSource published = new PublishedTables(served);
         TableControl tables = new TableControl(published, changes, sets, clock, options.partitionsPerTable());
         NodeSurvey survey = new NodeSurvey(this::state, network, identity.name());
         this.capacity = new CapacityService(
@@ -155,7 +158,7 @@ public final class NodeProcess implements AutoCloseable {
                 () -> {});
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
         BoundedClock bounded = new BoundedClock(environment.clock());
-        LongSupplier stamps = () -> view.hasCommitTimes() ? bounded.micros() : 0;
+        LongSupplier stamps = () -> upgrade.isAmongPeers() ? bounded.micros() : 0;
         ReplicaKeeper keeper = new ReplicaKeeper(
                 identity,
                 directory,
@@ -187,11 +190,10 @@ public final class NodeProcess implements AutoCloseable {
                 failure -> scheduler.report("cluster maintenance", failure));
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
-                keeper,
-                new FeatureUpgrade(view, client, directory));
+                keeper);
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
         Coordinator coordinator =
-                new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions);
+                new Coordinator(sets, clock, environment.random().ids(), view::state);
         Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
                 catalog,
                 usage.counting(sets),
@@ -200,8 +202,8 @@ public final class NodeProcess implements AutoCloseable {
                 new TableControl(catalog, changes, sets, clock, options.partitionsPerTable()),
                 environment.random().ids()::nextLong);
         NodeHost host = new NodeHost(environment, bounded, view);
-        EngineParts engine =
-                new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host);
+        EngineParts engine = new EngineParts(
+                served, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host);
         this.store = new BackedUpStore(
                 survey.offeredBy(new SampledStore(new CapacityStore(routers.apply(published), capacity), engine)),
                 engine,
@@ -301,7 +303,8 @@ public final class NodeProcess implements AutoCloseable {
         NodeSource source =
                 new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage, credentials);
         MessageHandler aboutCluster = new ClusterHandler(source);
-        MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
+        MessageHandler aboutSets =
+                new ReplicaSetHandler(hosted, identity.address(), network.messageBytes(), upgrade::admit);
         opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));
         // While this process still answers, so that others learn who leads now.
         opened.add(hosted::handOver);
@@ -337,7 +340,7 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    private void begin(Enrollment enrollment, ReplicaKeeper keeper, FeatureUpgrade upgrade) {
+    private void begin(Enrollment enrollment, ReplicaKeeper keeper) {
         Heartbeats heartbeats = new Heartbeats(identity.name(), view, client, others, watch, damagedReplicas);
         LeadershipBalance balance = new LeadershipBalance(identity, hosted, view, client, usage);
         opened.add(() -> {
@@ -346,7 +349,7 @@ public final class NodeProcess implements AutoCloseable {
         });
         scheduler.repeat("sending heartbeats", LIFE, heartbeats::give);
         scheduler.repeat("joining the cluster", OFTEN, () -> {
-            if (enrollment.step()) {
+            if (enrollment.step() && upgrade.isAmongPeers()) {
                 keeper.keep(state());
             }
         });
@@ -361,8 +364,10 @@ public final class NodeProcess implements AutoCloseable {
         Recovery recovery = new Recovery(sets, view::catalog, nanoTime);
         scheduler.repeat("keeping the ledger", TENDING, () -> {
             List<Replica> led = hosted.ledReplicas();
-            upkeep.beginIfNeeded(led);
-            store.beginIfNeeded();
+            if (view.hasPeerLevel()) {
+                upkeep.beginIfNeeded(led);
+                store.beginIfNeeded();
+            }
             recovery.step(led);
         });
         ShareRecovery shares = new ShareRecovery(new Participants(sets, id -> state().isRetired(id)), nanoTime);
@@ -370,7 +375,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void administer() {
-        boolean leads = view.leads();
+        boolean leads = view.leads() && view.hasPeerLevel();
         if (leads && !led) {
             watch.begin();
         }
@@ -453,6 +458,8 @@ public final class NodeProcess implements AutoCloseable {
             return "the node has not joined a cluster yet";
         } else if (node.state() != ClusterNode.State.UP) {
             return "the node is " + node.state().name().toLowerCase(Locale.ROOT);
+        } else if (!view.hasPeerLevel()) {
+            return ServedCatalog.OBSTACLE;
         }
         int needed = metadata.nodes().size() == 1 && PlacementPolicy.dataSets(state) == 0 ? 1 : 2;
         boolean forming = state.sets().stream().anyMatch(set -> set.state() == ReplicaSetMembers.State.CREATING);

@@ -57,15 +57,10 @@ final class NodeSurvey {
         List<Pending<ActivityReport>> others = state.get().nodes().stream()
                 .filter(node ->
                         node.state() != ClusterNode.State.LEFT && !node.id().equals(client.node()))
-                .map(
-                        node -> client.activity(
-                                        HostAndPort.parse(node.registration().messages()), request)
-                                .recover(
-                                        silent -> new ActivityReport(
-                                                List.of(),
-                                                List.of(
-                                                        "the node " + node.id()
-                                                                + " has not answered for its sessions; it is unreachable, or of a release before 0.5.0"))))
+                .map(node -> client.activity(
+                                HostAndPort.parse(node.registration().messages()), request)
+                        .recover(silent -> new ActivityReport(
+                                List.of(), List.of("the node " + node.id() + " has not answered for its sessions"))))
                 .toList();
         return others.stream().map(Pending::get).reduce(ownActivity(request), ActivityReport::plus);
     }

@@ -43,7 +43,7 @@ final class ReplicaKeeper {
      * @param sets where the partitions of indexes are
      * @param changes makes changes of the catalog
      * @param metadata where tasks are
-     * @param stamps the clock by which leaders stamp commands, in microseconds; 0 below the feature level that has stamps
+     * @param stamps the clock by which leaders stamp commands, in microseconds; 0 while the cluster may have a node that is too old
      * @param rate how fast this process sends what partitions hold that move
      */
     record Parts(

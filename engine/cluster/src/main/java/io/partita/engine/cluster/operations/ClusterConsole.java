@@ -17,7 +17,6 @@ import io.partita.engine.messaging.SocketMessenger;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.SealedCredentials;
@@ -211,10 +210,7 @@ public final class ClusterConsole implements AutoCloseable {
 
     /** Asks all nodes what {@link ClusterClient#credentials} does, and returns the refusals by node. A node gets some time for an election. */
     public Map<String, StoreException> present(SealedCredentials proposed) {
-        if (known.state().featureLevel() < FeatureLevel.RUNS) {
-            throw StoreException.validation(
-                    "A cluster keeps credentials only when all its nodes run release 0.6.0 or later; upgrade them first");
-        }
+
         long begun = nanoTime.getAsLong();
         Map<String, StoreException> refusals = present(proposed, known.state().nodes());
         while (!refusals.isEmpty() && nanoTime.getAsLong() - begun < ELECTION.toNanos()) {

@@ -58,17 +58,9 @@ record RemoteReads(int replicaSetId, HostAndPort address, Function<ReplicaSetReq
                 .map(content -> ReadEncoding.decodePage(content).get());
     }
 
-    /** {@inheritDoc} A process of an older version cannot read the question, and so does not know the answer. */
     @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
-        try {
-            return ask(new ReplicaSetRequest.Count(replicaSetId, request, consistent), CountAnswer::decode);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.CORRUPTION) {
-                return OptionalLong.empty();
-            }
-            throw failure;
-        }
+        return ask(new ReplicaSetRequest.Count(replicaSetId, request, consistent), CountAnswer::decode);
     }
 
     private <T> T ask(ReplicaSetRequest request, Function<byte[], T> reading) {

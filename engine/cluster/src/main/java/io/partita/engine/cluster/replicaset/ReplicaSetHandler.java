@@ -20,7 +20,10 @@ import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.messaging.MessageHandler;
+import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +52,7 @@ public final class ReplicaSetHandler implements MessageHandler {
     private final HostedReplicaSets sets;
     private final HostAndPort self;
     private final int answerBytes;
+    private final Consumer<NodeRegistration> admission;
     private final UnclaimedResults unclaimed = new UnclaimedResults();
     private final WaitingThreads waiting = new WaitingThreads();
 
@@ -56,8 +61,11 @@ public final class ReplicaSetHandler implements MessageHandler {
      *
      * @param self where this process takes requests
      * @param messageBytes the most bytes of an answer
+     * @param admission throws a StoreException if a node that asks to register must not; it may block
      */
-    public ReplicaSetHandler(HostedReplicaSets sets, HostAndPort self, int messageBytes) {
+    public ReplicaSetHandler(
+            HostedReplicaSets sets, HostAndPort self, int messageBytes, Consumer<NodeRegistration> admission) {
+        this.admission = admission;
         this.sets = sets;
         this.self = self;
         this.answerBytes = messageBytes - ReplicaSetAnswer.BYTES;
@@ -109,7 +117,13 @@ public final class ReplicaSetHandler implements MessageHandler {
     private Pending<byte[]> propose(Propose request) {
         List<Pending<Result>> proposals;
         try {
-            proposals = hosted(request).propose(request.commands());
+            ReplicaSet set = hosted(request);
+            for (Command command : request.commands()) {
+                if (command instanceof MetadataCommand.RegisterNode register) {
+                    admission.accept(register.registration());
+                }
+            }
+            proposals = set.propose(request.commands());
         } catch (RuntimeException failure) {
             return Pending.of(sealed(request, () -> {
                 throw failure;

@@ -8,7 +8,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
 import io.partita.engine.cluster.environment.Randomness;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +38,12 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void getsAnotherVersionWhenItsClusterMayHaveOrderedKeys() {
+    void keepsItsVersionUntilThatIsRaised() {
         NodeDirectory first = open("cluster", "a");
-        first.follow(FeatureLevel.COMMIT_TIMES);
+
         assertThat(directory.resolve("NODE")).content().contains("version 1");
-        first.follow(FeatureLevel.ORDERED_KEYS);
-        assertThat(directory.resolve("NODE")).content().contains("version 2");
+        first.raiseVersion();
+        assertThat(directory.resolve("NODE")).content().contains("version 4");
         assertThat(open("cluster", "a").id()).isEqualTo(first.id());
     }
 

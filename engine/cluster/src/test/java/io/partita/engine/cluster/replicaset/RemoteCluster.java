@@ -85,7 +85,7 @@ final class RemoteCluster implements AutoCloseable {
                 MessageListener.start(
                         new InetSocketAddress(
                                 InetAddress.getLoopbackAddress(), address(node).port()),
-                        new ReplicaSetHandler(hosted(node), address(node), MESSAGE_BYTES),
+                        new ReplicaSetHandler(hosted(node), address(node), MESSAGE_BYTES, registration -> {}),
                         executor,
                         OPTIONS,
                         System::nanoTime));

@@ -19,9 +19,9 @@ import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.SealedCredentials;
+import io.partita.engine.partitions.metadata.StoredLevels;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,8 +128,8 @@ final class MetadataCommandEncoding {
         } else if (command instanceof MetadataCommand.StoreCredentials) {
             return STORE_CREDENTIALS;
         } else if (command instanceof RaiseFeatureLevel raise) {
-            // Release 0.2.0 reads only the kind without a number.
-            return raise.level() == FeatureLevel.TRANSACTIONS ? ALLOW_TRANSACTIONS : RAISE_FEATURE_LEVEL;
+            // The logs of release 0.2.0 have a kind without a number.
+            return raise.level() == StoredLevels.TRANSACTIONS ? ALLOW_TRANSACTIONS : RAISE_FEATURE_LEVEL;
         }
         throw new IllegalStateException("a change of the cluster without an encoding: " + command);
     }
@@ -168,7 +168,7 @@ final class MetadataCommandEncoding {
             case STORE_CREDENTIALS ->
                 new MetadataCommand.StoreCredentials(
                         new SealedCredentials(reader.readSignedLong(), reader.readString()));
-            case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(FeatureLevel.TRANSACTIONS);
+            case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(StoredLevels.TRANSACTIONS);
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(reader.readSignedInt());
             default -> throw reader.corrupt("no change of the cluster is of the kind " + kind);
         };

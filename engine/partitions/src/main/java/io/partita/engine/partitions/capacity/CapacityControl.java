@@ -80,7 +80,7 @@ final class CapacityControl {
             }
             try {
                 scale(table);
-                if (context.options().throttles() && context.catalog().hasCommitTimes()) {
+                if (context.options().throttles()) {
                     table.definition().capacityHolders().forEach(index -> {
                         warmUp(table, index);
                         split(table.id(), index);

@@ -22,7 +22,7 @@ public sealed interface CatalogCommand extends Command {
      * Makes a table; its indexes, which are empty as it is, can be used at once.
      *
      * @param partitions how many the table gets, and each of its global indexes
-     * @param asRecord whether the schema is stored as a record, which needs feature level 3
+     * @param asRecord whether the schema is stored as a record; false only in logs of releases before 0.3.0
      */
     record CreateTable(
             TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
@@ -61,7 +61,7 @@ public sealed interface CatalogCommand extends Command {
     /** Removes the items of a table and the entries of its indexes. */
     record TruncateTable(String table) implements OfTable {}
 
-    /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
+    /** Gives a table another definition with the same key and indexes, whatever it has now. Only logs of releases before 0.3.0 have it. */
     record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {
         public RedefineTable {
             requireNoRecord(definition);
@@ -70,7 +70,7 @@ public sealed interface CatalogCommand extends Command {
 
     /**
      * Gives a table another definition with the same key and indexes, and stores its schema as a record. Refused if the
-     * table has changed since the caller read it. It needs feature level 3.
+     * table has changed since the caller read it.
      *
      * @param version of the table as the caller read it
      */
@@ -94,11 +94,11 @@ public sealed interface CatalogCommand extends Command {
     /** Drops a global index with its entries. */
     record DropIndex(String table, String index) implements OfTable {}
 
-    /** Lets the items of a table expire by an attribute, or no longer. Refused if that is so already. It needs feature level 3. */
+    /** Lets the items of a table expire by an attribute, or no longer. Refused if that is so already. */
     record SwitchTimeToLive(String table, String attribute, boolean isEnabled, long nowMillis)
             implements CatalogCommand {}
 
-    /** Keeps the history of a table for some days, or for 0 no longer. It needs feature level 3. */
+    /** Keeps the history of a table for some days, or for 0 no longer. */
     record KeepHistory(String table, int days, long nowMillis) implements CatalogCommand {}
 
     /** Removes the closed shards whose records have all expired, and the streams that have no others. */
@@ -107,7 +107,7 @@ public sealed interface CatalogCommand extends Command {
     /** Gives a table a later version, so that copies of it are taken that would come too late as it is. */
     record RenewTable(int table) implements CatalogCommand {}
 
-    /** Says where a table belongs; its partitions follow later. Nothing happens if it has changed since that version. It needs feature level 6. */
+    /** Says where a table belongs; its partitions follow later. Nothing happens if it has changed since that version. */
     record LocateTable(int table, long version, Locality locality) implements CatalogCommand {}
 
     /**
@@ -160,7 +160,7 @@ public sealed interface CatalogCommand extends Command {
         }
     }
 
-    /** A step of a draft, which may come twice. It needs feature level 6. */
+    /** A step of a draft, which may come twice. */
     sealed interface ForkCommand extends CatalogCommand {
         @Override
         default boolean isRepeated() {

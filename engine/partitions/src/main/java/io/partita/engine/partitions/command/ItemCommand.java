@@ -20,7 +20,7 @@ public sealed interface ItemCommand extends Command {
     /** Whether the error of a failed condition carries the item as it is. */
     boolean returnItemOnFailure();
 
-    /** The version that the schema of the table must have, or 0 for any. A version needs feature level 3. */
+    /** The version that the schema of the table must have, or 0 for any. */
     long schemaVersion();
 
     /** Creates or replaces the item, which is valid for its table. */
@@ -46,7 +46,7 @@ public sealed interface ItemCommand extends Command {
     /**
      * Changes the item, creating it if it is absent.
      *
-     * @param fillsHiddenKeys whether streams and global indexes may pass it over. That needs feature level 6
+     * @param fillsHiddenKeys whether streams and global indexes may pass it over
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record UpdateItem(
@@ -86,7 +86,7 @@ public sealed interface ItemCommand extends Command {
     /**
      * Removes the item if it is there.
      *
-     * @param isExpiry whether a stream shows it as expiry. That needs feature level 4
+     * @param isExpiry whether a stream shows it as expiry
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record DeleteItem(

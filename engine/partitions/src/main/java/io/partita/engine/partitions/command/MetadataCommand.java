@@ -92,6 +92,6 @@ public sealed interface MetadataCommand extends Command {
     /** Changes the homes of tokens. Nothing happens unless they are the next step after the current ones. */
     record ChangeTokenHomes(TokenHomes homes) implements MetadataCommand {}
 
-    /** Replaces the version of the credentials before this one. It needs feature level 6. */
+    /** Replaces the version of the credentials before this one. */
     record StoreCredentials(SealedCredentials credentials) implements MetadataCommand {}
 }

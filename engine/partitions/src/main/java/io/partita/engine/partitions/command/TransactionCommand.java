@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * then finishes it. Between the two an item is locked: reads see it as it was, and other writes are refused. Every step after the
  * preparation may be repeated.
  *
- * <p>Below feature level 3, a ledger in the metadata set decides instead: {@link BeginTransaction}, {@link PrepareItems}, {@link
+ * <p>In the logs of release 0.2.0, a ledger in the metadata set decides instead: {@link BeginTransaction}, {@link PrepareItems}, {@link
  * DecideTransaction}, {@link FinishItems}.
  */
 public sealed interface TransactionCommand extends Command {

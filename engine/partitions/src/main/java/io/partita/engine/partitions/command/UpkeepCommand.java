@@ -4,7 +4,7 @@ import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import java.util.List;
 
-/** Removes or converts what has become too old. The leader proposes it again if it is lost. It needs feature level 3. */
+/** Removes or converts what has become too old. The leader proposes it again if it is lost. */
 public sealed interface UpkeepCommand extends Command {
     @Override
     default boolean isRepeated() {
@@ -35,7 +35,7 @@ public sealed interface UpkeepCommand extends Command {
     }
 
     /**
-     * Stores items in the generation of their table, and notes how far their partition has come. It needs feature level 5.
+     * Stores items in the generation of their table, and notes how far their partition has come.
      *
      * @param next the storage key at which the sweep goes on
      */
@@ -88,7 +88,7 @@ public sealed interface UpkeepCommand extends Command {
 
     /**
      * Moves the next run of entries from the layers of a table into the table, and answers {@link Result.Folded}. Refused with MOVED if the
-     * replica set lacks that version of the table. It needs feature level 6.
+     * replica set lacks that version of the table.
      *
      * @param isRepeated false if a stream may show the rows, so that a crash must not undo the step
      */

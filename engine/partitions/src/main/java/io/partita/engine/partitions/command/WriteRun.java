@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Independent writes in the order of their keys. Each has its own condition, commit time and outcome, as if it were a command. The result is
- * {@link Result.WrittenEach}. It needs feature level 6.
+ * {@link Result.WrittenEach}.
  *
  * @param isRepeated whether a crash may undo the writes. The log of a cluster does not keep this
  */

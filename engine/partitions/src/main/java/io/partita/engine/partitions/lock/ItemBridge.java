@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes kept locks and the items of the table of locks exclude each other. Drivers up to 0.4.0 lock with items, and so does a user whom the
- * queues refuse. Each side first takes its own lock and then looks for the other's, so at least one of two rivals sees the other.
+ * Makes kept locks and the items of the table of locks exclude each other. A user locks with items if the
+ * queues refuse that user. Each side first takes its own lock and then looks for the other's, so at least one of two rivals sees the other.
  *
  * @param store has the table of locks
  * @param mayHaveItems is false for a table that is known to be missing or empty

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Says which replica sets keep a lock. That of a row lies with the row. A strong lock of a table lies at all homes of tokens, so a weak one
  * may lie at any of them: it goes where its owner locks a row anyway.
  *
- * @param catalog null in a single engine, and below feature level 6. The hash of a row or an owner chooses its home then
+ * @param catalog null in a single engine. The hash of a row or an owner chooses its home then
  */
 public record LockHomes(TokenHomes ofTokens, @Nullable Catalog catalog) {
 

@@ -11,7 +11,6 @@ import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.catalog.Partition;
-import io.partita.engine.partitions.metadata.TokenHomes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +138,7 @@ public final class LockQueues {
 
     /** The queues of a replica in a cluster, which has not led yet. */
     public LockQueues(LongSupplier nanoTime, Supplier<Tenure> tenures) {
-        this(nanoTime, tenures, new Tenure(0, 0, TokenHomes.INITIAL));
+        this(nanoTime, tenures, new Tenure(0, 0, null));
     }
 
     private LockQueues(LongSupplier nanoTime, Supplier<Tenure> tenures, Tenure first) {
@@ -154,7 +153,7 @@ public final class LockQueues {
     /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks since, so they go. */
     public synchronized void followTenure() {
         Tenure now = tenures.get();
-        boolean isNew = !now.continues(tenure);
+        boolean isNew = now.term() != tenure.term();
         tenure = now;
         if (!handedOver.isEmpty()) {
             handedOver.removeIf(this::leaveIfGone);
@@ -364,7 +363,7 @@ public final class LockQueues {
     }
 
     private boolean isPutOff(Owner owner, Lock lock) {
-        return (lock.isKept() && (isInGrace() || !tenure.covers(lock)))
+        return (lock.isKept() && (isInGrace() || tenure.term() == 0))
                 || (owner.heardAt - drainEnd < 0 && isOfRow(lock) && !owner.hasRows());
     }
 
@@ -372,7 +371,7 @@ public final class LockQueues {
     private LockAnswer reclaim(Owner owner, List<Lock> locks) {
         int held = 0;
         for (Lock lock : locks) {
-            if (!lock.isKept() || !tenure.covers(lock)) {
+            if (!lock.isKept() || tenure.term() == 0) {
                 return LockAnswer.of(held, Obstacle.RECOVERING);
             }
             Place place = owner.places.get(lock);

@@ -5,22 +5,17 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.TokenHomes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The time in which one leader is responsible for the same locks.
  *
  * @param term in which this replica leads, or 0
- * @param rows null below feature level 6, where the hash of a row chooses the home of its lock
+ * @param rows null in a single engine
  */
-public record Tenure(
-        int replicaSetId,
-        long term,
-        TokenHomes homes,
-        @Nullable Catalogs rows) {
+public record Tenure(int replicaSetId, long term, @Nullable Catalogs rows) {
     /** The only replica of one process never has a predecessor. */
-    public static final Tenure ALONE = new Tenure(ClusterState.METADATA_SET_ID, 1, TokenHomes.INITIAL);
+    public static final Tenure ALONE = new Tenure(ClusterState.METADATA_SET_ID, 1, null);
 
     /**
      * What a leader knows of the places of rows.
@@ -28,14 +23,6 @@ public record Tenure(
      * @param own the copies that the replica has
      * @param ofNode all tables, as far as its node knows them */
     public record Catalogs(Catalog own, Catalog ofNode) {}
-
-    public Tenure(int replicaSetId, long term, TokenHomes homes) {
-        this(replicaSetId, term, homes, null);
-    }
-
-    boolean continues(Tenure earlier) {
-        return term == earlier.term && (rows == null ? homes.epoch() == earlier.homes.epoch() : earlier.rows != null);
-    }
 
     /** Whether the row of a lock lies in another replica set, or is frozen on its way there. */
     boolean isElsewhere(Lock lock) {
@@ -51,10 +38,5 @@ public record Tenure(
     @Nullable
     Partition partitionOf(Lock row) {
         return rows == null ? null : RowPlaces.partition(rows.own, row);
-    }
-
-    /** A router may learn of new homes earlier or later than this replica does. */
-    boolean covers(Lock row) {
-        return term > 0 && (rows != null || LockRouter.homeOf(row, homes) == replicaSetId);
     }
 }

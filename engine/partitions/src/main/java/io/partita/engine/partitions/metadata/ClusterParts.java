@@ -26,10 +26,10 @@ final class ClusterParts {
         document.put("nextSet", AttributeValue.of(header.nextReplicaSetId()));
         document.put("nextTask", AttributeValue.of(header.nextTask()));
         // Replicas compare their rows, so the first two levels are stored exactly as their releases store them.
-        if (header.featureLevel() >= FeatureLevel.TRANSACTIONS) {
+        if (header.featureLevel() >= StoredLevels.TRANSACTIONS) {
             document.put("transactions", AttributeValue.of(true));
         }
-        if (header.featureLevel() > FeatureLevel.TRANSACTIONS) {
+        if (header.featureLevel() > StoredLevels.TRANSACTIONS) {
             document.put("featureLevel", AttributeValue.of(header.featureLevel()));
         }
         TokenHomes homes = header.tokenHomes();
@@ -76,7 +76,7 @@ final class ClusterParts {
         if (header.has("featureLevel")) {
             return header.integer("featureLevel");
         }
-        return header.has("transactions") ? FeatureLevel.TRANSACTIONS : FeatureLevel.INITIAL;
+        return header.has("transactions") ? StoredLevels.TRANSACTIONS : StoredLevels.INITIAL;
     }
 
     static Map<String, AttributeValue> encode(NodeRegistration registration) {

@@ -19,7 +19,7 @@ public final class ClusterState {
 
     /** Of a store that is not (yet) of a cluster. */
     public static final ClusterState EMPTY = new ClusterState(
-            new Header(null, 0, 0, 1, FeatureLevel.INITIAL, TokenHomes.INITIAL, SealedCredentials.NONE),
+            new Header(null, 0, 0, 1, StoredLevels.INITIAL, TokenHomes.INITIAL, SealedCredentials.NONE),
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>());

@@ -79,7 +79,7 @@ public interface ReplicaSet extends SetReads {
     /** Asks the queues of locks that the leader keeps in memory. */
     LockAnswer lock(LockRequest request);
 
-    /** Also reads rows, without a read barrier. It needs feature level 6. */
+    /** Also reads rows, without a read barrier. */
     LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys);
 
     /**

@@ -19,7 +19,7 @@ public final class StampingGroup implements ReplicationGroup {
     private final ReplicationGroup group;
     private final LongSupplier clock;
 
-    /** @param clock in microseconds since 1970; 0 while a replica may not know stamps */
+    /** @param clock in microseconds since 1970; 0 for no stamps */
     public StampingGroup(ReplicationGroup group, LongSupplier clock) {
         this.group = group;
         this.clock = clock;

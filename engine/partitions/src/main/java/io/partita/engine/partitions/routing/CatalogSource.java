@@ -3,7 +3,6 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,16 +70,6 @@ public interface CatalogSource {
     /** How long {@link #awaitCommit} pauses, or null if it gives up. Together the pauses last about five seconds. */
     static @Nullable Duration commitPause(int attempts) {
         return attempts > 100 ? null : Duration.ofMillis(attempts);
-    }
-
-    /** Returns the {@link FeatureLevel} that commands may use, without blocking. */
-    default int featureLevel() {
-        return FeatureLevel.CURRENT;
-    }
-
-    /** Whether commands may use what {@link FeatureLevel#COMMIT_TIMES} adds. */
-    default boolean hasCommitTimes() {
-        return featureLevel() >= FeatureLevel.COMMIT_TIMES;
     }
 
     /** Does what {@link CatalogWatch#homeOf} says. */

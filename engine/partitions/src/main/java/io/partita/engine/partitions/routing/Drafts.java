@@ -12,7 +12,6 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.UpkeepCommand;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
@@ -44,20 +43,12 @@ final class Drafts {
         this.records = new DraftRecords(tables, sets, changes, isAlone);
     }
 
-    static void requireLevel(CatalogSource catalog) {
-        if (catalog.featureLevel() < FeatureLevel.RUNS) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "A transaction with definitions or very many rows needs feature level 6; finish the upgrade of the cluster, or run it through a node of release 0.5.0");
-        }
-    }
-
     static StoreException expired() {
         return CatalogRefusals.lostDraft("it was silent for too long, or the engine has restarted");
     }
 
     DraftAnswer answer(DraftRequest request) {
-        requireLevel(catalog);
+
         String draft = request.draft();
         return switch (request.step()) {
             case BEGIN, BEGIN_IN_PROCESS -> {

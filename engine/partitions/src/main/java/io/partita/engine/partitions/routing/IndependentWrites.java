@@ -51,10 +51,10 @@ final class IndependentWrites {
 
     /** Does as many of the writes as one page holds, from the first on, and at least one. */
     private List<WriteOutcome> writePage(List<WriteRequest> writes) {
-        int mostCommands = tables.hasRuns() ? MAX_WRITES_OF_RUNS : MAX_COMMANDS;
-        List<Entry> page = new ArrayList<>(Math.min(writes.size(), mostCommands));
+
+        List<Entry> page = new ArrayList<>(Math.min(writes.size(), MAX_WRITES_OF_RUNS));
         long weight = 0;
-        for (int i = 0; i < writes.size() && page.size() < mostCommands && weight < MAX_WEIGHT; i++) {
+        for (int i = 0; i < writes.size() && page.size() < MAX_WRITES_OF_RUNS && weight < MAX_WEIGHT; i++) {
             Entry entry = i > 0 && sharesRefusal(writes.get(i), writes.get(i - 1), page.get(i - 1))
                     ? page.get(i - 1)
                     : prepare(writes.get(i));
@@ -107,7 +107,7 @@ final class IndependentWrites {
         // A single engine drops its forks when it restarts, and their publication syncs the log.
         boolean isLazy =
                 isEmbedded && writes.stream().allMatch(write -> write.table().isFork());
-        List<WriteOutcome> outcomes = tables.hasRuns() && (isLazy || RunProposals.suit(writes))
+        List<WriteOutcome> outcomes = isLazy || RunProposals.suit(writes)
                 ? proposals.writeRuns(writes, isEmbedded, isLazy)
                 : proposeSingly(writes);
         for (int i = 0; i < writes.size(); i++) {

@@ -38,11 +38,7 @@ final class IndexCatchUp {
      * @throws StoreException UNAVAILABLE if they do not catch up; MOVED if the catalog is out of date
      */
     void catchUp(Table table) {
-        if (!tables.hasCommitTimes()) {
-            // A node of an older release does not know the question, so its indexes are read almost as they are.
-            awaitBriefly(table);
-            return;
-        }
+
         hostedRanges(table).forEach((replicaSetId, ranges) -> {
             for (int attempt = 1; !sets.set(replicaSetId).catchUpIndexes(table.id(), ranges); attempt++) {
                 CallLimit.current().check();

@@ -154,7 +154,7 @@ final class ItemReads {
                     .computeIfAbsent(replicaSetId(table, storageKey), replicaSetId -> new SetKeys())
                     .add(i, storageKey);
         }
-        if (Snapshot.OF_REQUEST.equals(request.snapshot()) && tables.hasCommitTimes()) {
+        if (Snapshot.OF_REQUEST.equals(request.snapshot())) {
             return snapshots.briefly(() -> scope(request), own -> batchGet(request.in(own)));
         }
         List<@Nullable Item> items =

@@ -280,13 +280,9 @@ final class PageReads {
     }
 
     /** A global index costs the same units however it is read. */
-    private PageAssembly assembly(ReadTarget target, ReadOptions options, boolean skipsNulls) {
+    private static PageAssembly assembly(ReadTarget target, ReadOptions options, boolean skipsNulls) {
         return new PageAssembly(
-                target,
-                options.withFilter(tables.understood(options.filter()))
-                        .reducedBy(tables.understood(options.reduction()))
-                        .withConsistent(options.consistent() && !target.isGlobalIndex()),
-                skipsNulls);
+                target, options.withConsistent(options.consistent() && !target.isGlobalIndex()), skipsNulls);
     }
 
     /**

@@ -38,7 +38,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                 throw StoreException.schemaChanged(request.table());
             }
         }
-        return new PreparedWrite(current, request, command(tables, current, request));
+        return new PreparedWrite(current, request, command(current, request));
     }
 
     /** Whether the table has the schema version that the write requires. If not, {@link #of} blocks. */
@@ -60,14 +60,14 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                 : this;
     }
 
-    private static ItemCommand command(Tables tables, Table table, WriteRequest request) {
+    private static ItemCommand command(Table table, WriteRequest request) {
         WriteOptions options = request.options();
         if (options.condition() != null) {
             ConditionLimits.check(options.condition(), "ConditionExpression");
         }
-        Condition condition = tables.understood(options.condition());
-        // The replica compares the version again, in the order of its log. Older replicas cannot read it.
-        long version = options.schemaVersion() != 0 && tables.hasCommitTimes() ? table.schemaVersion() : 0;
+        Condition condition = options.condition();
+        // The replica compares the version again, in the order of its log.
+        long version = options.schemaVersion() != 0 ? table.schemaVersion() : 0;
         if (request instanceof WriteRequest.Put put) {
             checkReturnValues(options);
             ItemValidation.checkPut(table.definition(), put.item());
@@ -98,7 +98,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                     condition,
                     options.returnItemOnFailure(),
                     version,
-                    HiddenKeys.areFilledBy(update.update(), table) && tables.hasRuns());
+                    HiddenKeys.areFilledBy(update.update(), table));
         }
         throw new IllegalStateException("an unknown kind of write: " + request);
     }

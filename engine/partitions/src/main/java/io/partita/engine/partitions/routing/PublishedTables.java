@@ -36,11 +36,6 @@ public record PublishedTables(CatalogSource all) implements CatalogSource {
     }
 
     @Override
-    public int featureLevel() {
-        return all.featureLevel();
-    }
-
-    @Override
     public DatabaseHome homeOf(String table) {
         return all.homeOf(table);
     }

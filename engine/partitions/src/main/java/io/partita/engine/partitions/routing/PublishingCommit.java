@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch watch, boolean isAlone) {
 
     TransactWriteResponse run(TransactWriteRequest request, Publication publication) {
-        Drafts.requireLevel(drafts.catalog);
+
         check(request, publication);
         String draft = publication.draft();
         TransactWriteResponse response;

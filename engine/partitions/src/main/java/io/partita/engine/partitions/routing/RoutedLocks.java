@@ -25,8 +25,7 @@ record RoutedLocks(
     private static final int MOST_GRANTED_ROWS = 16;
 
     private LockHomes homes() {
-        return new LockHomes(
-                coordinator.tokenHomes(), coordinator.isAlone() || !tables.hasRuns() ? null : tables.known());
+        return new LockHomes(coordinator.tokenHomes(), coordinator.isAlone() ? null : tables.known());
     }
 
     ItemBridge bridge() {

@@ -7,8 +7,6 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.DraftRequest;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
@@ -45,6 +43,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.lock.ItemBridge;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.time.Duration;
@@ -206,7 +205,7 @@ public final class RoutedStore implements ItemStore {
     @Override
     public WriteResponse write(WriteRequest request) {
         Lock taken = ItemBridge.takenBy(request);
-        if (taken != null && tables.hasKeptLocks()) {
+        if (taken != null) {
             return locks.bridge().take(taken, (WriteRequest.Put) request, itemWrites::write);
         }
         WriteResponse response = itemWrites.write(request);
@@ -244,11 +243,7 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public LockAnswer lock(LockRequest request) {
-        if (!tables.hasOrderedKeys()) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED, "A node of an older release has no queues of locks");
-        } else if (!tables.hasKeptLocks() && request.locks().stream().anyMatch(Lock::isKept)) {
-            throw StoreException.validation("A node of an older release has no kept locks");
-        }
+
         return locks.answer(request);
     }
 
@@ -268,7 +263,6 @@ public final class RoutedStore implements ItemStore {
     }
 
     public TransactWriteResponse transactWrite(TransactWriteRequest request, TransactionLimit limit) {
-        coordinator.checkAllowed();
         if (request.publication() != null) {
             return publishing.run(request, request.publication());
         }
@@ -287,7 +281,6 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public List<GetResponse> transactGet(TransactGetRequest request) {
-        coordinator.checkAllowed();
         return transactionReads.get(request);
     }
 
@@ -376,21 +369,9 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public Capabilities capabilities() {
-        return new Capabilities(
-                "Partita",
-                true,
-                true,
-                true,
-                true,
-                true,
-                BatchWriteRequest.MAX_WRITES,
-                TransactionLimit.PARTITA,
-                true,
+        return Capabilities.ofEngine(
                 coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED,
-                true,
-                false,
-                tables.featureLevel(),
-                false);
+                FeatureLevel.OLDEST_PEER);
     }
 
     @Override

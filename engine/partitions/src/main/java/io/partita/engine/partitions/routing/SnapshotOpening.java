@@ -43,7 +43,7 @@ final class SnapshotOpening {
     }
 
     /**
-     * Opens it in a cluster whose nodes all know marks.
+     * Opens it in a cluster.
      *
      * @param homes the replica sets that take part in transactions
      */

@@ -136,17 +136,13 @@ final class Snapshots {
 
     /** @param leavesOut gets a replica set that is away, and returns whether the next scope does without it */
     private Cut open(Supplier<Scope> scope, long earliest, Duration maxAge, Duration lease, IntPredicate leavesOut) {
-        if (!tables.hasCommitTimes()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "This cluster has no snapshots until all its nodes run release 0.3.0 or a later one");
-        }
+
         for (int attempt = 1; ; attempt++) {
             SnapshotOpening opening =
                     new SnapshotOpening(sets, ids, scope.get(), new SnapshotOpening.Times(earliest, maxAge, lease));
             Catalog catalog = tables.known();
             try {
-                Cut cut = isEmbedded || !tables.checksReads()
+                Cut cut = isEmbedded
                         ? opening.open(clock.millis())
                         : opening.openBesideWrites(coordinator::tokenHomes, clock.millis());
                 opened.add(cut.snapshot(), catalog);
@@ -185,23 +181,17 @@ final class Snapshots {
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
     }
 
-    /** Returns null at once while a node may not know the checks. An embedded store makes one attempt, between two commits. */
+    /** An embedded store makes one attempt, between two commits. */
     <T> @Nullable T optimistically(Function<Snapshot, @Nullable T> reading) {
         if (isEmbedded) {
             return sets.set(0).readAtRest(() -> reading.apply(Snapshot.OF_REQUEST));
         }
-        return tables.checksReads() ? optimistic.read(reading) : null;
+        return optimistic.read(reading);
     }
 
-    /**
-     * Reads optimistically, or else in a snapshot that lasts as long as the reading. While the cluster has none, it reads the current state consistently.
-     *
-     * @param reading gets the snapshot, or {@link Snapshot#OF_REQUEST} for none
-     */
+    /** Reads optimistically, or else in a snapshot that lasts as long as the reading. */
     <T> T briefly(Supplier<Scope> scope, Function<Snapshot, T> reading) {
-        if (!tables.hasCommitTimes()) {
-            return reading.apply(Snapshot.OF_REQUEST);
-        }
+
         T confirmed = isEmbedded ? null : optimistically(reading);
         if (confirmed != null) {
             return confirmed;

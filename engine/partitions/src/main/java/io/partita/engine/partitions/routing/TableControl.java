@@ -14,7 +14,6 @@ import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -25,7 +24,6 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
@@ -36,7 +34,6 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.command.CatalogCommand;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Instant;
@@ -52,7 +49,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
@@ -100,18 +96,7 @@ public final class TableControl {
     /** Creates a table, which may be the replica of one in another region. */
     TableDescription create(TableDefinition declared, Replication replication) {
         TableValidation.check(declared);
-        if (ForkName.isFork(declared.name())) {
-            Drafts.requireLevel(catalog);
-        }
-        declared.indexes().forEach(this::checkName);
-        checkFeatures(
-                declared.settings().capacity().maxima(),
-                declared.settings().capacity().warm(),
-                declared.settings().capacity().targets(),
-                declared.settings().policies());
-        declared.indexes().forEach(this::checkFeatures);
-        checkFeatures(declared.key());
-        vectors.checkFeatures(declared);
+
         TableDefinition scaled = declared.withSettings(declared.settings()
                 .withStream(StreamSettings.NONE)
                 .withReplication(replication)
@@ -124,8 +109,7 @@ public final class TableControl {
         TableDefinition definition =
                 switched(scaled, declared.settings().stream().view());
         Placement placement = changes.placement();
-        changes.make(new CatalogCommand.CreateTable(
-                forAllNodes(definition), creations.next(), partitionsPerTable, placement, storesAsRecord(definition)));
+        changes.make(new CatalogCommand.CreateTable(definition, creations.next(), partitionsPerTable, placement, true));
 
         return changed(definition.name());
     }
@@ -155,17 +139,15 @@ public final class TableControl {
         } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
             switchTimeToLive(expiry);
         } else if (update instanceof TableUpdate.ChangeCapacity capacity) {
-            checkFeatures(capacity.change().maxima(), capacity.change().warm());
+
             reconfigure(
                     capacity.table(),
                     table -> CapacityRules.changed(table.definition(), capacity.change(), table.created(), now()));
         } else if (update instanceof TableUpdate.Scale scale) {
-            requireCommitTimes("Auto scaling needs");
             reconfigure(
                     scale.table(),
                     table -> CapacityRules.withTarget(table.definition(), scale.dimension(), scale.target(), now()));
         } else if (update instanceof TableUpdate.SetPolicy policy) {
-            requireCommitTimes("Resource policies need");
             reconfigure(policy.table(), table -> withPolicy(table, policy));
         } else if (update instanceof TableUpdate.AddReplica || update instanceof TableUpdate.DropReplica) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_REGIONS);
@@ -201,13 +183,11 @@ public final class TableControl {
             }
             TableValidation.check(definition);
             replace(table, definition);
-            if (catalog.hasCommitTimes()) {
-                // Prepared transactions have passed the old schema, so the backfill of a new column has to see them.
-                CatalogChanges.afterChange(() -> {
-                    table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
-                    return table;
-                });
-            }
+            // Prepared transactions have passed the old schema, so the backfill of a new column has to see them.
+            CatalogChanges.afterChange(() -> {
+                table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
+                return table;
+            });
             return true;
         });
         if (!isDone) {
@@ -220,10 +200,7 @@ public final class TableControl {
     private TableDefinition converted(TableDefinition table, Conversion conversion) {
         ConversionHistory all =
                 table.settings().conversions().and(conversion, clock.instant().truncatedTo(ChronoUnit.MICROS));
-        if (catalog.featureLevel() < FeatureLevel.CONVERSIONS) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, "Conversions need feature level 5; upgrade all nodes of the cluster");
-        } else if (table.settings().replication().isGlobal()
+        if (table.settings().replication().isGlobal()
                 || !conversion.keepsPlacesIn(table)
                 || conversion.breaksStreamOf(table)
                 || !conversion.isShort()
@@ -257,7 +234,7 @@ public final class TableControl {
     public boolean reconfigure(String name, Function<Table, TableSettings> change) {
         return SchemaAttempts.repeat(() -> {
             Table table = table(name);
-            TableSettings settings = OlderRelease.settings(change.apply(table), catalog.featureLevel());
+            TableSettings settings = change.apply(table);
             boolean differs = !settings.equals(table.definition().settings());
             if (differs) {
                 VectorValidation.check(table.definition().withSettings(settings));
@@ -298,41 +275,6 @@ public final class TableControl {
         return table.definition().settings().withPolicies(policies);
     }
 
-    /** @throws StoreException NOT_SUPPORTED if one of these settings is given while a node has an older release */
-    private void checkFeatures(Map<?, ?>... settings) {
-        if (Stream.of(settings).anyMatch(given -> !given.isEmpty())) {
-            requireCommitTimes("Maximum and warm throughput, auto scaling and resource policies need");
-        }
-    }
-
-    /** Whether all nodes know ordered keys. */
-    int featureLevel() {
-        return catalog.featureLevel();
-    }
-
-    boolean hasOrderedKeys() {
-        return catalog.featureLevel() >= FeatureLevel.ORDERED_KEYS;
-    }
-
-    boolean hasKeptLocks() {
-        return catalog.featureLevel() >= FeatureLevel.CONVERSIONS;
-    }
-
-    private void checkFeatures(KeySchema key) {
-        if (key.ordered() && !hasOrderedKeys()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "Ordered tables and indexes need feature level 4; upgrade all nodes of the cluster");
-        }
-    }
-
-    private void checkFeatures(IndexDefinition index) {
-        checkFeatures(index.key());
-        if (index.key().isMultiAttribute()) {
-            requireCommitTimes("An index with several partition or sort key attributes needs");
-        }
-    }
-
     private void switchStream(TableUpdate.SwitchStream change) {
         SchemaAttempts.repeat(() -> {
             Table table = table(change.table());
@@ -347,7 +289,6 @@ public final class TableControl {
     private TableDefinition switched(TableDefinition definition, @Nullable StreamView view) {
         Instant created = definition.settings().stream().created();
         if (view != null) {
-            requireCommitTimes("Streams need");
             Instant latest = catalog.refreshed().streams().all().stream()
                     .filter(stream -> stream.name().equals(ForkName.tableOf(definition.name())))
                     .map(TableStream::created)
@@ -362,7 +303,6 @@ public final class TableControl {
             throw StoreException.validation(
                     "The attribute of a time to live has 1 to " + MAX_ATTRIBUTE_LENGTH + " characters");
         }
-        requireCommitTimes("A time to live needs");
         changes.make(new CatalogCommand.SwitchTimeToLive(
                 change.table(), change.attribute(), change.isEnabled(), clock.millis()));
     }
@@ -371,44 +311,8 @@ public final class TableControl {
         return table(table).timeToLive();
     }
 
-    /** @throws StoreException NOT_SUPPORTED while a node has an older release */
-    private void requireCommitTimes(String subject) {
-        if (!catalog.hasCommitTimes()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, subject + " feature level 3; upgrade all nodes of the cluster");
-        }
-    }
-
-    private void checkName(IndexDefinition index) {
-        if (index.name().length() < 3) {
-            requireCommitTimes("Index names of fewer than 3 characters need");
-        }
-    }
-
-    /** Older replicas would refuse the writes that the others apply to indexes which take any keys. */
-    private TableDefinition forAllNodes(TableDefinition definition) {
-        if (catalog.hasCommitTimes()) {
-            return definition;
-        }
-        Map<String, String> options = new HashMap<>(definition.schema().options());
-        options.remove(TableSchema.ANY_INDEX_KEYS);
-        return definition.withSchema(definition.schema().withOptions(options));
-    }
-
     private void replace(Table table, TableDefinition definition) {
-        changes.make(
-                storesAsRecord(definition)
-                        ? new CatalogCommand.AlterTable(table.name(), table.version(), definition)
-                        : new CatalogCommand.RedefineTable(table.name(), forAllNodes(definition)));
-    }
-
-    /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
-    private boolean storesAsRecord(TableDefinition definition) {
-        if (definition.schema().needsRecord()) {
-            requireCommitTimes("Constraints, comments and packed keys need");
-        }
-
-        return catalog.hasCommitTimes();
+        changes.make(new CatalogCommand.AlterTable(table.name(), table.version(), definition));
     }
 
     private void addIndex(TableUpdate.AddIndex add) {
@@ -439,12 +343,10 @@ public final class TableControl {
         } else if (table.index(add.index().name()) == null) {
             List<IndexDefinition> indexes = new ArrayList<>(table.definition().indexes());
             indexes.add(add.index());
-            checkName(add.index());
+
             TableValidation.check(table.definition().withIndexes(indexes));
             TableSettings unused = CapacityRules.withIndex(
                     table.definition().withIndexes(indexes), add.index().name(), add.capacity());
-            checkFeatures(add.capacity().maxima(), add.capacity().warm());
-            checkFeatures(add.index());
         }
     }
 
@@ -512,8 +414,7 @@ public final class TableControl {
                 table.created(),
                 sizes.getOrDefault(table.id(), Size.ZERO),
                 indexes,
-                new TableDescription.SchemaStatus(
-                        table.schemaVersion(), catalog.hasCommitTimes(), table.schemaFault()));
+                new TableDescription.SchemaStatus(table.schemaVersion(), true, table.schemaFault()));
     }
 
     /** The catalog is in memory, and would answer for ever. */

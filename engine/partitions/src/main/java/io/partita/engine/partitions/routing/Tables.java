@@ -3,14 +3,11 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Condition;
-import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.validation.SearchValidation;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,20 +46,6 @@ final class Tables {
         return table;
     }
 
-    /** A checked condition as all replicas understand it. */
-    @Nullable
-    Condition understood(@Nullable Condition condition) {
-        return condition != null && source.featureLevel() < FeatureLevel.TRANSACTIONS
-                ? OlderRelease.condition(condition)
-                : condition;
-    }
-
-    /** A reduction, or null while a node may not know them. */
-    @Nullable
-    Reduction understood(@Nullable Reduction reduction) {
-        return reduction != null && source.featureLevel() < FeatureLevel.COMMIT_TIMES ? null : reduction;
-    }
-
     /** The catalog with every change that was made before the call. */
     Catalog refreshed() {
         return source.refreshed();
@@ -71,19 +54,6 @@ final class Tables {
     /** The catalog as it is known. */
     Catalog known() {
         return source.catalog();
-    }
-
-    /** Whether all nodes know the requests of {@link OptimisticReads}, and marks. */
-    boolean checksReads() {
-        return source.featureLevel() >= FeatureLevel.ORDERED_KEYS;
-    }
-
-    boolean hasCommitTimes() {
-        return source.hasCommitTimes();
-    }
-
-    boolean hasRuns() {
-        return source.featureLevel() >= FeatureLevel.RUNS;
     }
 
     /** Whether {@link #following} tries again after a failure. */

@@ -11,7 +11,6 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +26,6 @@ record VectorIndexControl(TableControl tables, CatalogSource catalog, CatalogCha
     /** The pauses between two looks at a new index grow up to that of this attempt. */
     private static final int SLOWEST_LOOK = 50;
 
-    void checkFeatures(TableDefinition table) {
-        if (!table.vectorIndexes().isEmpty() && catalog.featureLevel() < FeatureLevel.RUNS) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, "Vector indexes need feature level 6; upgrade all nodes of the cluster");
-        }
-    }
-
     void add(TableUpdate.AddVectorIndex add) {
         String name = add.index().name();
         tables.reconfigure(add.table(), table -> {
@@ -46,7 +38,7 @@ record VectorIndexControl(TableControl tables, CatalogSource catalog, CatalogCha
                             Stream.concat(table.definition().vectorIndexes().stream(), Stream.of(add.index()))
                                     .toList());
             TableValidation.check(next);
-            checkFeatures(next);
+
             return next.settings();
         });
         CatalogChanges.afterChange(() -> {

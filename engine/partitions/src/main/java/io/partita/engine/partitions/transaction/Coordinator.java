@@ -2,7 +2,6 @@ package io.partita.engine.partitions.transaction;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
@@ -11,7 +10,6 @@ import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.partition.items.SharedLocks;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
@@ -38,9 +36,6 @@ public final class Coordinator {
     /** A command of the log has sequence numbers for 1,024 changes, so a larger commit in one replica set is cut into pieces. */
     private static final int MOST_OF_ONE_ENTRY = 1_000;
 
-    /** A store of one process, and a cluster that is not told otherwise. */
-    private static final ClusterState CURRENT = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.CURRENT);
-
     private final LedgerClient ledger;
     private final ClaimedWrites claims;
     private final Participants participants;
@@ -55,16 +50,16 @@ public final class Coordinator {
     /** The highest fence that a replica set has barred a transaction with. */
     private final AtomicLong fence = new AtomicLong();
 
-    /** A coordinator in a cluster whose nodes all have this release, and whose tokens lie in the metadata set. */
+    /** A coordinator in a cluster whose tokens lie in the metadata set. */
     public Coordinator(ReplicaSets sets, InstantSource clock, RandomGenerator random) {
-        this(sets, clock, random, () -> CURRENT);
+        this(sets, clock, random, () -> ClusterState.EMPTY);
     }
 
     /**
      * A coordinator in a cluster.
      *
      * @param random makes transactions distinct
-     * @param cluster throws an UNAVAILABLE StoreException while a node of the cluster does not know transactions
+     * @param cluster the state as this node knows it
      */
     public Coordinator(ReplicaSets sets, InstantSource clock, RandomGenerator random, Supplier<ClusterState> cluster) {
         this(sets, clock, random, cluster, null);
@@ -73,7 +68,8 @@ public final class Coordinator {
     /** The only coordinator of a store of one process, whose requests bring the time to the ledger. */
     public static Coordinator embedded(
             ReplicaSet set, LedgerState ledger, InstantSource clock, RandomGenerator random) {
-        return new Coordinator(id -> set, clock, random, () -> CURRENT, new ForwardClock(clock, ledger.millis()));
+        return new Coordinator(
+                id -> set, clock, random, () -> ClusterState.EMPTY, new ForwardClock(clock, ledger.millis()));
     }
 
     private Coordinator(
@@ -89,15 +85,6 @@ public final class Coordinator {
         this.random = random;
         this.cluster = cluster;
         this.ownTime = ownTime;
-    }
-
-    /**
-     * Checks that the cluster has transactions.
-     *
-     * @throws StoreException UNAVAILABLE while a node does not know them
-     */
-    public void checkAllowed() {
-        ClusterState unused = cluster.get();
     }
 
     public TokenHomes tokenHomes() {
@@ -130,11 +117,9 @@ public final class Coordinator {
      *     has to be looked for; GUARDED; UNKNOWN_OUTCOME
      */
     public Result write(List<Part> parts, @Nullable RepeatableRequest request, ReadGuards guards) {
-        ClusterState state = cluster.get();
-        Function<@Nullable TokenHome, Result> attempt = home -> state.featureLevel() < FeatureLevel.COMMIT_TIMES
-                ? attemptWithLedger(parts, home)
-                : attempt(parts, home, guards);
-        return request == null ? attempt.apply(null) : once(request, state.tokenHomes(), attempt);
+        return request == null
+                ? attempt(parts, null, guards)
+                : once(request, tokenHomes(), home -> attempt(parts, home, guards));
     }
 
     /**
@@ -172,12 +157,10 @@ public final class Coordinator {
 
     /** Whether a request with this token was committed, or may still be. */
     public boolean knows(RepeatableRequest request) {
-        ClusterState state = cluster.get();
-        TokenHomes homes = state.tokenHomes();
-        return state.featureLevel() >= FeatureLevel.COMMIT_TIMES
-                && Stream.of(homes.earlierOf(request.token()), homes.of(request.token()))
-                        .filter(Objects::nonNull)
-                        .anyMatch(id -> !(check(new TokenHome(request, id, homes.epoch())) instanceof Result.Done));
+        TokenHomes homes = tokenHomes();
+        return Stream.of(homes.earlierOf(request.token()), homes.of(request.token()))
+                .filter(Objects::nonNull)
+                .anyMatch(id -> !(check(new TokenHome(request, id, homes.epoch())) instanceof Result.Done));
     }
 
     private Result check(TokenHome home) {
@@ -205,20 +188,18 @@ public final class Coordinator {
             return writeTogether(parts, home);
         }
         Map<Integer, SetWrites> shares = SetWrites.of(parts);
-        int mostOfOneEntry =
-                cluster.get().featureLevel() >= FeatureLevel.RUNS ? MOST_OF_ONE_ENTRY : Participants.PIECE_ITEMS;
+
         if (shares.size() == 1
                 && guards.ranges().isEmpty()
-                && parts.size() <= mostOfOneEntry
-                && shares.values().iterator().next().pieces(mostOfOneEntry).size() == 1) {
+                && parts.size() <= MOST_OF_ONE_ENTRY
+                && shares.values().iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1) {
             return writeTogether(parts, home);
         }
         Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
         shares.forEach((replicaSetId, writes) ->
                 pieces.put(replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
-        boolean addsChildren = !isAlone()
-                && cluster.get().featureLevel() >= FeatureLevel.ORDERED_KEYS
-                && parts.stream().map(Part::write).anyMatch(SharedLocks::replacesStamp);
+        boolean addsChildren = !isAlone() && parts.stream().map(Part::write).anyMatch(SharedLocks::replacesStamp);
+
         for (int attempt = 1; ; attempt++) {
             TransactionId id = newId();
             Result result = new ShareCommit(participants, finished, id, pieces, home, guards).commit(addsChildren);
@@ -229,20 +210,6 @@ public final class Coordinator {
             }
             fence.accumulateAndGet(barred.fence(), Math::max);
         }
-    }
-
-    private Result attemptWithLedger(List<Part> parts, @Nullable TokenHome home) {
-        if (parts.size() > TransactWriteRequest.MAX_WRITES) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "A transaction has " + parts.size() + " items, and the most is " + TransactWriteRequest.MAX_WRITES
-                            + " until all nodes of the cluster run release 0.3.0 or a later one");
-        }
-        Map<Integer, SetWrites> shares = SetWrites.of(parts);
-        return shares.size() == 1
-                ? writeTogether(parts, home)
-                : new LedgerCommit(ledger, newId(), shares, parts.size(), home == null ? null : home.request())
-                        .commit();
     }
 
     /** Writes the items of one replica set with one command, and without locks. */

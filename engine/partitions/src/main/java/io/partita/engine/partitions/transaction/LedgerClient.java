@@ -24,14 +24,9 @@ final class LedgerClient {
         return decided(new AskDecision(id));
     }
 
-    /** Whether the transaction is committed, after it was decided as the command wants it or in another way before. */
-    boolean decide(DecideTransaction decide) {
-        return decided(decide);
-    }
-
     /** Cancels a transaction unless it is committed, which is the answer. */
     boolean cancel(TransactionId id) {
-        return decide(DecideTransaction.cancel(id));
+        return decided(DecideTransaction.cancel(id));
     }
 
     private boolean decided(TransactionCommand command) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the time of tokens, and finishes the transactions of the ledger whose coordinators are lost or slow. The leader of a replica set does so for the items that are
+ * Keeps the time of tokens, and finishes the transactions of the ledger that release 0.2.0 has left open. The leader of a replica set does so for the items that are
  * locked there, and the leader of the metadata set for the ledger. Several nodes may do the same step at once. For one
  * thread.
  */

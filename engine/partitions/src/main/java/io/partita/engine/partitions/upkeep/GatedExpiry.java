@@ -21,7 +21,7 @@ final class GatedExpiry {
 
     private final Supplier<ItemStore> stores;
     private final InstantSource clock;
-    private @Nullable ItemStore store;
+    private boolean hasAsked;
     private @Nullable Gate gate;
 
     /** @param stores is asked once, when the first table needs the gate */
@@ -30,16 +30,16 @@ final class GatedExpiry {
         this.clock = clock;
     }
 
-    /** Whether the rows of a table expire here. While a cluster has an older node, they leave their guards behind, which do no harm. */
+    /** Whether the rows of a table expire here. */
     boolean takes(Table table) {
         if (!GatedTables.hasRules(table.definition())
                 || !table.definition().schema().spansRows()) {
             return false;
-        } else if (store == null) {
-            store = stores.get();
-            gate = Gate.find(store, clock);
+        } else if (!hasAsked) {
+            gate = Gate.find(stores.get(), clock);
+            hasAsked = true;
         }
-        return gate != null && store.capabilities().hasGate();
+        return gate != null;
     }
 
     static WriteRequest delete(Table table, Item row, Condition hasExpired) {

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the stored guards for which an index stands by now. CHECK TABLE and older drivers write them, and links may be older than their index. No writer
+ * Deletes the stored guards for which an index stands by now. CHECK TABLE writes them, older releases have left some, and links may be older than their index. No writer
  * depends on them any more, so the sweep only frees their space.
  */
 public final class GuardSweep {

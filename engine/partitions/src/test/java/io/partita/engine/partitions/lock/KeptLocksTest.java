@@ -10,21 +10,20 @@ import io.partita.engine.api.lock.LockAnswer.Obstacle;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
-import io.partita.engine.partitions.metadata.TokenHomes;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Kept locks in the queues of one replica, while its terms and the homes change. */
+/** Kept locks in the queues of one replica, while its terms change. */
 class KeptLocksTest {
     private static final Lock KEPT = new Lock("t", PrimaryKey.of(AttributeValue.of(1)), LockMode.FOR_UPDATE, "t/1");
     private static final Lock OF_WRITE = new Lock("t", KEPT.key(), LockMode.FOR_NO_KEY_UPDATE);
 
     private long now;
     private long term = 1;
-    private TokenHomes homes = new TokenHomes(1, List.of(7), List.of());
-    private final LockQueues queues = new LockQueues(() -> now, () -> new Tenure(7, term, homes));
+
+    private final LockQueues queues = new LockQueues(() -> now, () -> new Tenure(7, term, null));
 
     private LockAnswer answer(String owner, Step step, Lock... locks) {
         return queues.answer(LockRequest.decode(new LockRequest(step, owner, List.of(locks), List.of()).encode()));
@@ -106,8 +105,8 @@ class KeptLocksTest {
     }
 
     @Test
-    void aFormerHomeDecidesNothing() {
-        homes = homes.movedTo(List.of(8));
+    void aFormerLeaderDecidesNothing() {
+        term = 0;
         passGrace();
         assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.RECOVERING);
         assertThat(ask("rival", Step.TRY)).isEqualTo(Obstacle.RECOVERING);

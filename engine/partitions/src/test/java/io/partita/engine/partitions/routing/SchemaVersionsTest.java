@@ -1,7 +1,6 @@
 package io.partita.engine.partitions.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
@@ -26,13 +25,13 @@ import io.partita.engine.partitions.catalog.TableEncoding;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.storage.open.OrderedStores;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +52,6 @@ final class SchemaVersionsTest {
     private final Replica replica = Replica.open(OrderedStores.inMemory(), 0);
     private final SingleReplicaGroup group = new SingleReplicaGroup(replica, GroupLimits.DEFAULT, Runnable::run);
     private final List<CatalogCommand> log = new ArrayList<>();
-    private int level = FeatureLevel.COMMIT_TIMES;
     private Runnable beforeChange = () -> {};
     private int changesUntilOutage = Integer.MAX_VALUE;
 
@@ -64,11 +62,6 @@ final class SchemaVersionsTest {
                 throw new StoreException(ErrorCode.UNAVAILABLE, "no leader");
             }
             return replica.catalog();
-        }
-
-        @Override
-        public int featureLevel() {
-            return level;
         }
     };
 
@@ -172,21 +165,16 @@ final class SchemaVersionsTest {
     }
 
     @Test
-    void belowFeatureLevel3TheLogHasOnlyWhatOlderNodesKnow() {
-        level = FeatureLevel.TRANSACTIONS;
-        create();
-        assertThat(alter(SCHEMA).schemaStatus().guardsWrites()).isFalse();
-        assertThat(((CatalogCommand.CreateTable) log.get(0)).asRecord()).isFalse();
-        assertThat(log.get(1)).isInstanceOf(CatalogCommand.RedefineTable.class);
-        assertThat(put(source).schemaVersion()).isZero();
+    void aTableFromALogWithoutRecordsGetsOneAtItsNextChange() {
+        TableDefinition notes = TableDefinition.of("notes", Samples.PK);
+        group.apply(new CatalogCommand.CreateTable(notes, Instant.EPOCH, 1, Placement.EMBEDDED));
+        group.apply(new CatalogCommand.RedefineTable("notes", notes.withSchema(SCHEMA)));
+        assertThat(table().definition().schema()).isEqualTo(SCHEMA);
         assertThat(TableEncoding.encode(table()).attributes())
                 .containsKey("columns")
                 .doesNotContainKey("schema");
-        assertThatThrownBy(() -> alter(new TableSchema(List.of(), Map.of(), "a comment")))
-                .hasMessageContaining("upgrade all nodes");
 
         long version = table().schemaVersion();
-        level = FeatureLevel.COMMIT_TIMES;
         alter(SCHEMA);
         assertThat(put(source).schemaVersion()).isEqualTo(version);
         assertThat(TableEncoding.encode(table()).attributes())

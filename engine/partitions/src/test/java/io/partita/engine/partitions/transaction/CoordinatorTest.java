@@ -16,9 +16,16 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.ItemCommand;
+import io.partita.engine.partitions.command.RepeatableRequest;
+import io.partita.engine.partitions.command.TransactionCommand.BeginTransaction;
+import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
+import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
+import io.partita.engine.partitions.command.TransactionCommand.ForgetDecision;
+import io.partita.engine.partitions.command.TransactionCommand.PrepareItems;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
@@ -28,6 +35,8 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,15 +44,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A transaction of the ledger over replica sets 1 and 2, whose coordinator stops before one of its commands: begin (0), prepare (1, 2),
+ * A transaction of the ledger over replica sets 1 and 2, as the logs of release 0.2.0 have it, whose coordinator stopped before one of its commands: begin (0), prepare (1, 2),
  * decide (3), finish (4, 5), forget (6). In one replica set the commands are claim (0), write (1), close (2).
  */
 final class CoordinatorTest {
     private static final int DECIDE = 3;
     private static final Instant NOW = ThreeSets.NOW;
     private static final ReadOptions STRONG = ReadOptions.DEFAULT.withConsistent(true);
-
-    private static final ClusterState OLDER = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.TRANSACTIONS);
 
     private final ThreeSets cluster = new ThreeSets();
     private final List<Replica> replicas = cluster.replicas;
@@ -62,7 +69,7 @@ final class CoordinatorTest {
     }
 
     private ItemStore router(ReplicaSets coordinated, Instant date) {
-        return cluster.router(coordinated, date, OLDER);
+        return cluster.router(coordinated, date, ClusterState.EMPTY);
     }
 
     private ItemStore router() {
@@ -70,15 +77,39 @@ final class CoordinatorTest {
     }
 
     /** Sends the request to a coordinator, to which something happens before one of its commands. */
-    private void write(int step, Instant date, Runnable event) {
-        router(cluster.interrupted(step, event), date).transactWrite(request);
+    private void write(int step, Runnable event) {
+        router(cluster.interrupted(step, event), NOW).transactWrite(request);
     }
 
-    private void dieBefore(int step, Instant date) {
-        assertThatThrownBy(() -> write(step, date, () -> {
+    private void dieBefore(int step) {
+        assertThatThrownBy(() -> write(step, () -> {
                     throw new IllegalStateException("killed");
                 }))
                 .hasMessage("killed");
+    }
+
+    /** Puts the commands before a step into the logs, and returns the others. */
+    private List<Runnable> logUntil(int step, Instant date) {
+        request = new TransactWriteRequest(request.writes(), RequestToken.unique(new UUID(1, 2)));
+        RepeatableRequest repeatable = new RepeatableRequest(request.token().text(), new byte[0], 0);
+        TransactionId id = new TransactionId(date.toEpochMilli(), 1);
+        List<byte[]> storageKeys = keys.stream()
+                .map(key -> cluster.table.items().keyOf(Samples.key(key, 0)))
+                .toList();
+        IntFunction<Command> prepare = i -> new PrepareItems(
+                id,
+                List.of(new ItemCommand.PutItem(
+                        storageKeys.get(i), Samples.item("pk", keys.get(i), "sk", 0, "n", 1), null, false)));
+        List<Runnable> steps = List.of(
+                () -> cluster.apply(0, new BeginTransaction(id, repeatable)),
+                () -> cluster.apply(1, prepare.apply(0)),
+                () -> cluster.apply(2, prepare.apply(1)),
+                () -> cluster.apply(0, new DecideTransaction(id, true, storageKeys, repeatable, List.of(1, 1))),
+                () -> cluster.apply(1, new FinishItems(id, storageKeys.subList(0, 1), true)),
+                () -> cluster.apply(2, new FinishItems(id, storageKeys.subList(1, 2), true)),
+                () -> cluster.apply(0, new ForgetDecision(id)));
+        steps.subList(0, step).forEach(Runnable::run);
+        return steps.subList(step, steps.size());
     }
 
     private void assertDone(int times) {
@@ -102,7 +133,7 @@ final class CoordinatorTest {
     @ParameterizedTest
     @MethodSource("steps")
     void recoveryFinishesWhatADeadCoordinatorLeftWhateverItsDateWas(int step) {
-        dieBefore(step, NOW.plus(Duration.ofDays(1)));
+        logUntil(step, NOW.plus(Duration.ofDays(1)));
         assertDone(step > DECIDE ? 1 : 0);
         cluster.pass(Recovery.PATIENCE);
         assertNothingLeft();
@@ -111,20 +142,11 @@ final class CoordinatorTest {
         assertDone(1);
     }
 
-    @ParameterizedTest
-    @MethodSource("steps")
-    void aCoordinatorThatComesBackAfterAnHourReportsWhatHappened(int step) {
-        StoreException failure = catchThrowableOfType(
-                StoreException.class, () -> write(step, NOW, () -> cluster.pass(Duration.ofHours(1))));
-        boolean cancelled = step > 0 && step <= DECIDE;
-        assertThat(failure == null ? null : failure.code()).isEqualTo(cancelled ? ErrorCode.UNAVAILABLE : null);
-        assertDone(cancelled ? 0 : 1);
-        assertNothingLeft();
-    }
-
     @Test
     void recoveryLeavesAYoungTransactionAloneWhateverItsDateIs() {
-        write(DECIDE, Instant.EPOCH, () -> cluster.pass(Recovery.PATIENCE.minusSeconds(1)));
+        List<Runnable> rest = logUntil(DECIDE, Instant.EPOCH);
+        cluster.pass(Recovery.PATIENCE.minusSeconds(1));
+        rest.forEach(Runnable::run);
         assertDone(1);
     }
 
@@ -150,7 +172,7 @@ final class CoordinatorTest {
     @ParameterizedTest
     @MethodSource("steps")
     void aStrongScanSeesAllOfACommittedTransaction(int step) {
-        dieBefore(step, NOW);
+        logUntil(step, NOW);
         assertThat(router().scan(new ScanRequest("table", null, 0, 1, STRONG)).items())
                 .hasSize(step > DECIDE ? 2 : 0);
     }
@@ -158,14 +180,14 @@ final class CoordinatorTest {
     @ParameterizedTest
     @MethodSource("steps")
     void aStrongCountSeesAllOfACommittedTransaction(int step) {
-        dieBefore(step, NOW);
+        logUntil(step, NOW);
         assertThat(router().count("table", null, true)).hasValue(step > DECIDE ? 2 : 0);
     }
 
     @ParameterizedTest
     @MethodSource("steps")
     void aStrongQueryOfALocalIndexSeesACommittedTransaction(int step) {
-        dieBefore(step, NOW);
+        logUntil(step, NOW);
         KeyCondition key = new KeyCondition(Samples.value(keys.get(1)), null);
         assertThat(router().query(new QueryRequest("table", "local", key, true, STRONG))
                         .items())
@@ -186,7 +208,7 @@ final class CoordinatorTest {
     @ValueSource(ints = {0, 1, 2})
     void aRepetitionSettlesTheClaimOfADeadCoordinator(int step) {
         writeIn(1);
-        dieBefore(step, NOW);
+        dieBefore(step);
         assertNothingLeft();
         cluster.pass(Duration.ofMinutes(10));
         router().transactWrite(request);
@@ -201,7 +223,7 @@ final class CoordinatorTest {
         writeIn(1);
         StoreException failure = catchThrowableOfType(
                 StoreException.class,
-                () -> write(1, NOW, () -> {
+                () -> write(1, () -> {
                     router().transactWrite(request);
                     cluster.pass(Duration.ofHours(1));
                 }));
@@ -212,7 +234,7 @@ final class CoordinatorTest {
     @Test
     void theTokenOfAWrittenClaimIsRefusedWithOtherItems() {
         writeIn(1);
-        dieBefore(2, NOW);
+        dieBefore(2);
         for (int[] others : new int[][] {{2}, {1, 2}}) {
             writeIn(others);
             assertThat(catchThrowableOfType(StoreException.class, () -> router().transactWrite(request))
@@ -224,7 +246,7 @@ final class CoordinatorTest {
     @Test
     void theTokenOfAnUnwrittenClaimIsFreeForOtherItems() {
         writeIn(1);
-        dieBefore(1, NOW);
+        dieBefore(1);
         writeIn(1, 2);
         router().transactWrite(request);
         assertDone(1);

@@ -125,15 +125,6 @@ final class NewChildrenTest {
     }
 
     @Test
-    void aClusterWithAnOlderNodeSharesNoLock() {
-        whilePrepared(
-                child(1),
-                ClusterState.EMPTY.withFeatureLevel(FeatureLevel.COMMIT_TIMES),
-                () -> assertConflicts(child(2)));
-        assertUnlockedWithStampOf(1);
-    }
-
-    @Test
     void theLocksOutlastARestartAndRecoveryEndsThem() {
         assertThatThrownBy(() -> whilePrepared(child(1), STATE, () -> {
                     throw new IllegalStateException("killed");

@@ -31,12 +31,11 @@ final class SettledCommitsTest {
 
     static Stream<Arguments> commits() {
         List<Arguments> all = new ArrayList<>();
-        for (int level : List.of(FeatureLevel.TRANSACTIONS, FeatureLevel.CURRENT)) {
-            for (List<Integer> sets : List.of(List.of(1), List.of(1, 2))) {
-                for (int step = 0; step < 8; step++) {
-                    all.add(Arguments.of(level, sets, step, false));
-                    all.add(Arguments.of(level, sets, step, true));
-                }
+
+        for (List<Integer> sets : List.of(List.of(1), List.of(1, 2))) {
+            for (int step = 0; step < 8; step++) {
+                all.add(Arguments.of(sets, step, false));
+                all.add(Arguments.of(sets, step, true));
             }
         }
         return all.stream();
@@ -44,8 +43,8 @@ final class SettledCommitsTest {
 
     @ParameterizedTest
     @MethodSource("commits")
-    void everyAnswerIsFinal(int level, List<Integer> sets, int step, boolean dies) {
-        ClusterState state = ClusterState.EMPTY.withFeatureLevel(level);
+    void everyAnswerIsFinal(List<Integer> sets, int step, boolean dies) {
+        ClusterState state = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.CURRENT);
         ItemStore other = cluster.router(cluster.sets::get, ThreeSets.NOW, state);
         List<String> keys = sets.stream().map(cluster::keyIn).toList();
         TransactWriteRequest request =

@@ -19,7 +19,6 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
-import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.TransactionCommand;
@@ -33,7 +32,6 @@ import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import io.partita.engine.partitions.replicaset.WritePauses;
-import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.Cut;
 import io.partita.engine.partitions.routing.FixedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
@@ -100,22 +98,37 @@ final class SnapshotOrderTest {
         private int gaps;
         private boolean isInGap;
 
-        private record AtLevel(Catalog catalog, int featureLevel) implements CatalogSource {}
-
         Scene(int ahead) {
-            this(ahead, FeatureLevel.CURRENT);
+            this(ahead, false);
         }
 
-        Scene(int ahead, int level) {
+        /** @param pauses whether writes overtake every attempt that does not pause them */
+        Scene(int ahead, boolean pauses) {
             router = (RoutedStore) FixedTables.store(
-                    new AtLevel(cluster.replicas.get(0).catalog(), level),
-                    cluster.sets::get,
+                    cluster.replicas.get(0)::catalog,
+                    id -> pauses ? onlyWithPauses(cluster.sets.get(id)) : cluster.sets.get(id),
                     false,
                     new Coordinator(cluster.sets::get, () -> ThreeSets.NOW, () -> 1, () -> STATE));
             for (int id = 0; id < 3; id++) {
                 cluster.clocks[id] = id == ahead ? EARLY + TimeUnit.HOURS.toMicros(1) : EARLY;
                 cluster.apply(id, new TransactionCommand.CloseTime(1));
             }
+        }
+
+        private static ReplicaSet onlyWithPauses(ReplicaSet set) {
+            return (ReplicaSet) Proxy.newProxyInstance(
+                    ReplicaSet.class.getClassLoader(),
+                    new Class<?>[] {ReplicaSet.class},
+                    (proxy, method, arguments) -> {
+                        if (arguments != null && arguments[0] instanceof ViewStep.Open open && open.turn() == null) {
+                            return Pending.failed(new StoreException(ErrorCode.TRANSACTION_CONFLICT, "overtaken"));
+                        }
+                        try {
+                            return method.invoke(set, arguments);
+                        } catch (InvocationTargetException failed) {
+                            throw failed.getCause();
+                        }
+                    });
         }
 
         void interrupt(IntConsumer events) {
@@ -242,7 +255,7 @@ final class SnapshotOrderTest {
         boolean marks = read == Read.MARKED_SNAPSHOT;
         Set<Integer> sizes = new TreeSet<>();
         for (Schedule schedule : schedules()) {
-            Scene scene = new Scene(schedule.ahead(), pauses ? FeatureLevel.COMMIT_TIMES : FeatureLevel.CURRENT);
+            Scene scene = new Scene(schedule.ahead(), pauses);
             scene.gaps = marks ? -GAPS_BEFORE_MARKS : 0;
             // Without any lock, a read of one set needs no view.
             Runnable unusedCommit = scene.begin(Write.UNFINISHED_TRANSACTION, 1, 3);
@@ -299,7 +312,7 @@ final class SnapshotOrderTest {
 
     @Test
     void aSetThatFailsLeavesNoPauseInTheOthers() {
-        Scene scene = new Scene(1, FeatureLevel.COMMIT_TIMES);
+        Scene scene = new Scene(1, true);
         scene.interrupt(gap -> {
             throw new StoreException(ErrorCode.UNAVAILABLE, "away");
         });

@@ -32,11 +32,7 @@ public record EngineParts(
 
     /** Creates a hidden table. The caller has checked its definition. */
     void create(TableDefinition definition, Instant created) {
-        if (!catalog.hasCommitTimes()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "Backups and global tables need feature level 3; upgrade all nodes of the cluster");
-        }
+
         place(placement -> new CatalogCommand.CreateTable(definition, created, partitionsPerTable, placement, true));
     }
 

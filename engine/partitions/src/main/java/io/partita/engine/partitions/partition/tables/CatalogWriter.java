@@ -21,9 +21,9 @@ import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.SystemKeys;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
+import io.partita.engine.partitions.metadata.StoredLevels;
 import io.partita.engine.partitions.partition.guards.StagedGuards;
 import io.partita.engine.partitions.partition.moves.PartitionInheritance;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
@@ -149,7 +149,7 @@ public final class CatalogWriter {
     private void createTable(CatalogCommand.CreateTable create) {
         checkName(null, create.definition().name());
         create.placement().sets().forEach(this::checkTakesPartitions);
-        Locality locality = cluster.staged().featureLevel() < FeatureLevel.RUNS
+        Locality locality = cluster.staged().featureLevel() < StoredLevels.COLOCATION
                 ? Locality.NONE
                 : catalog.staged().localities().ofNew(create.definition(), create.placement());
         Catalog next = catalog.staged()

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tokens of requests: those of which this replica set is the home, and those that were claimed for it.
  *
- * <p>Below feature level 3, the metadata set also keeps the open transactions here. A transaction enters before it locks an item, and can commit
+ * <p>The logs of release 0.2.0 also keep the open transactions here, in the metadata set. A transaction enters before it locks an item, and can commit
  * only while it is here. To cancel it is to remove it. So no decision depends on a clock, however late a coordinator comes back.
  */
 final class Ledger {
