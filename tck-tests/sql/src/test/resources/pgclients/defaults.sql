@@ -1,5 +1,4 @@
--- Each kind of default, as the catalog spells it in edition 3.
-SET partita.edition = 3;
+-- Each kind of default, as the catalog spells it.
 BEGIN;
 CREATE TYPE temper AS ENUM ('ok', 'sad');
 CREATE DOMAIN token AS varchar(5) DEFAULT 'c';

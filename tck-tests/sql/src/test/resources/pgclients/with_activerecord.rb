@@ -3,7 +3,7 @@ require 'active_record'
 require 'active_support/all'
 
 Base = ActiveRecord::Base
-CONFIG = { adapter: 'postgresql', variables: { 'partita.edition' => 3 } }.freeze
+CONFIG = { adapter: 'postgresql' }.freeze
 Base.establish_connection(CONFIG)
 Base.connection.create_database('rails')
 Base.establish_connection(CONFIG.merge(database: 'rails'))

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.fixtures.Eventually;
-import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Prerequisite;
 import io.partita.tck.sql.estimates.Client;
 import java.io.IOException;
@@ -21,15 +20,12 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device without room, which only root can make; skipped for everybody else. */
@@ -93,7 +89,7 @@ class FullDiskTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMigrationIsWholeOrAbsent(boolean isDecided) throws Exception {
-        String url = "jdbc:partita:file:" + device.resolve("store") + "?edition=2&scanPolicy=allow";
+        String url = "jdbc:partita:file:" + device.resolve("store") + "?scanPolicy=allow";
         try (Client client = new Client(url).script("""
         CREATE TABLE items (id INT PRIMARY KEY)
         INSERT INTO items SELECT n FROM generate_series(1, 3000) g (n)
@@ -120,20 +116,11 @@ class FullDiskTest {
         }
     }
 
-    static Stream<Arguments> removals() {
-        return Stream.of(
-                        Arguments.of(1, "DROP TABLE items"),
-                        Arguments.of(2, "TRUNCATE items"),
-                        Arguments.of(2, "DROP TABLE items"),
-                        Arguments.of(1, "TRUNCATE items"))
-                .limit(Level.pick(2, 4));
-    }
-
     @ParameterizedTest
-    @MethodSource("removals")
-    void theReserveLetsATableGoAndItsSpaceReturns(int edition, String removal) throws Exception {
+    @ValueSource(strings = {"DROP TABLE items", "TRUNCATE items"})
+    void theReserveLetsATableGoAndItsSpaceReturns(String removal) throws Exception {
         assertThat(run("mount", "-o", "remount,size=200m", device.toString())).isTrue();
-        String url = "jdbc:partita:file:" + device.resolve("store") + "?edition=" + edition;
+        String url = "jdbc:partita:file:" + device.resolve("store");
         try (Client client = new Client(url)
                         .script(
                                 "CREATE TABLE items (id SERIAL PRIMARY KEY, text TEXT)\nCREATE TABLE notes (id INT PRIMARY KEY)");

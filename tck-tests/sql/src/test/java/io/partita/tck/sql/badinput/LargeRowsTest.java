@@ -62,11 +62,12 @@ class LargeRowsTest {
                     List.of("id INT PARTITION KEY", "id INT PRIMARY KEY", "id INT PRIMARY KEY, code INT UNIQUE")) {
                 database.execute("CREATE TABLE mail (" + key + ", body TEXT, file BYTEA)");
                 database.execute("INSERT INTO mail (id, body) VALUES (1, 'a')");
-                write(database.connection(Map.of()));
-                Connection inTransaction = database.connection(Map.of("edition", "2"));
-                inTransaction.setAutoCommit(false);
-                write(inTransaction);
-                inTransaction.rollback();
+                Connection connection = database.connection(Map.of());
+                write(connection);
+                connection.setAutoCommit(false);
+                write(connection);
+                connection.rollback();
+                connection.setAutoCommit(true);
                 database.execute("DROP TABLE mail");
             }
         } finally {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -269,15 +271,22 @@ class EqualTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PRIMARY KEY (at)", "PRIMARY KEY (k, j, at)", "PRIMARY KEY (n), UNIQUE (at)"})
-    void theLaterOfTwoCommitsFails(String key) throws SQLException {
+    void theSecondWriterWaitsAndWithoutLocksTheLaterCommitFails(String key) throws SQLException {
         try (Connection first = DriverManager.getConnection(url);
                 Connection second = DriverManager.getConnection(url);
                 Statement slow = first.createStatement();
                 Statement quick = second.createStatement()) {
             slow.execute(COLUMNS + ", " + key + ")");
+            second.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.LOCK_TIMEOUT, "0");
             first.setAutoCommit(false);
             slow.execute(LOCAL);
+            assertThatThrownBy(() -> quick.execute(INSTANT)).hasFieldOrPropertyWithValue("SQLState", "55P03");
+            first.rollback();
+
+            first.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.WRITE_LOCKS, "false");
+            slow.execute(LOCAL);
             quick.execute(INSTANT);
+
             assertThatThrownBy(first::commit).hasFieldOrPropertyWithValue("SQLState", "40001");
             ResultSet rows = quick.executeQuery("SELECT SUM(n) FROM marks");
             assertThat(rows.next()).isTrue();

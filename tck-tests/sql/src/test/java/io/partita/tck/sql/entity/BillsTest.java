@@ -51,15 +51,13 @@ class BillsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-    SELECT status FROM users WHERE id = 'u7' | 2 | 5
-    SELECT status FROM users WHERE id = 'u7' | 3 | 5
-    SHOW ENTITIES FROM app | 2 | 5
-    SHOW ENTITIES FROM app | 3 | 5
-    UPDATE users SET status = 'PAID' WHERE id = 'u7' | 3 | 10
-    DESCRIBE app | 3 | 5
+    SELECT status FROM users WHERE id = 'u7' | 5
+    SHOW ENTITIES FROM app | 5
+    UPDATE users SET status = 'PAID' WHERE id = 'u7' | 10
+    DESCRIBE app | 5
     """)
-    void aSampleShrinksToTheBudget(String statement, int edition, int budget) throws SQLException {
-        try (Client client = fresh("maxReadUnits=" + budget + "&edition=" + edition)) {
+    void aSampleShrinksToTheBudget(String statement, int budget) throws SQLException {
+        try (Client client = fresh("maxReadUnits=" + budget)) {
             client.run(statement);
             assertReported(client);
             assertThat(bill.readUnits()).isBetween(1.0, budget + bill.largestRead());
@@ -75,7 +73,7 @@ class BillsTest {
     DELETE /*+ JOB(j) */ FROM users | 700
     """)
     void readsStopAtTheBudget(String statement, int budget) throws SQLException {
-        try (Client client = fresh("edition=3&maxReadUnits=" + budget)) {
+        try (Client client = fresh("maxReadUnits=" + budget)) {
             Proposals.assertRefused(client, statement, "54P02");
             assertReported(client);
             assertThat(bill.readUnits()).isLessThanOrEqualTo(budget + bill.largestRead());
@@ -106,7 +104,7 @@ class BillsTest {
                 "UPDATE /*+ %s RATE(units 100000) */ users SET status = 'PAID'"
             })
     void aTrialForetellsReadsAndWrites(String write) throws SQLException {
-        try (Client client = fresh("edition=3")) {
+        try (Client client = fresh("")) {
             ResultSet trial = client.statement().executeQuery(write.formatted("DRY_RUN"));
             trial.next();
             double reads = trial.getDouble("read_units");
@@ -121,7 +119,7 @@ class BillsTest {
 
     @Test
     void aProposalSaysThatTheBudgetPaidForNothing() throws SQLException {
-        try (Client client = fresh("edition=3&maxReadUnits=1")) {
+        try (Client client = fresh("maxReadUnits=1")) {
             assertThat(Proposals.of(client, "app", "statement")).containsExactly("-- the budget has paid for no item");
         }
     }
@@ -129,8 +127,8 @@ class BillsTest {
     @ParameterizedTest
     @ValueSource(strings = {"maxReadUnits=200", "maxWriteUnits=2"})
     void aJobThatCannotListItsChangesSaysThatItHasMadeNone(String budget) throws SQLException {
-        try (Client client = fresh("edition=3&" + budget);
-                Client other = fresh("edition=3")) {
+        try (Client client = fresh(budget);
+                Client other = fresh("")) {
             assertThatThrownBy(() -> client.run("DELETE /*+ JOB(j) */ FROM users"))
                     .hasMessageContaining("The job has changed nothing");
             assertThat(other.run("SELECT COUNT(*) FROM users")).containsExactly("300");
@@ -139,7 +137,7 @@ class BillsTest {
 
     @Test
     void aWriteThroughATemporaryViewReadsNoStoredViews() throws SQLException {
-        try (Client client = fresh("edition=3")) {
+        try (Client client = fresh("")) {
             client.script("""
       CREATE TEMPORARY VIEW own AS SELECT id, text FROM app WHERE sk = 'P' WITH RULES (pk = 'U#' || id)
       UPDATE own SET text = 'a' WHERE id = 'u1'""");

@@ -162,11 +162,8 @@ class EntityRulesTest {
                 .contains("01P17", "CHECK VIEW");
         assertThat(Proposals.warnings(client, "SELECT * FROM hiding WHERE id = '2'"))
                 .isEmpty();
-        try (Client third = new Client(database + "&edition=3")) {
-            Proposals.assertRefused(third, ORPHANS.formatted("hiding"), "55000");
-            assertThat(third.run("SELECT nr FROM orders WHERE id = '1'")).hasSize(2);
-        }
-        assertThat(Proposals.warnings(client, ORPHANS.formatted("hiding"))).contains("01P17");
+        Proposals.assertRefused(client, ORPHANS.formatted("hiding"), "55000");
+        assertThat(client.run("SELECT nr FROM orders WHERE id = '1'")).hasSize(2);
     }
 
     @ParameterizedTest
@@ -192,13 +189,10 @@ class EntityRulesTest {
     }
 
     @Test
-    void anUpsertThroughAReleasedViewKeepsOtherAttributesInEdition3() throws SQLException {
-        try (Client third = new Client(database + "&edition=3")) {
-            third.run("UPSERT INTO hiding VALUES ('1', 'a@x')");
-        }
-        assertThat(Proposals.warnings(client, "UPSERT INTO hiding VALUES ('2', 'a@x')"))
-                .contains("01P60", "erases");
-        assertThat(stored("hash", "email = 'a@x'")).containsExactly("h", "");
+    void anUpsertThroughAViewWithEquationsKeepsOtherAttributes() throws SQLException {
+        client.run("UPSERT INTO hiding VALUES ('1', 'a@x')");
+        client.run("UPSERT INTO hiding VALUES ('2', 'a@x')");
+        assertThat(stored("hash", "email = 'a@x'")).containsExactly("h", "h");
     }
 
     @Test
@@ -218,8 +212,8 @@ class EntityRulesTest {
     UPDATE old SET status = 'DONE' WHERE nr = 7
     INSERT INTO old VALUES ('1', 9, 'OPEN')""");
         assertThat(stored("sk, gsi1pk", "nr IN (7, 9)")).containsExactly("O#007", "O#009 OPEN");
-        assertThat(Proposals.warnings(client, "INSERT INTO old VALUES ('1', 1234, 'NEW')"))
-                .contains("LPAD cuts");
+        assertThatThrownBy(() -> client.run("INSERT INTO old VALUES ('1', 1234, 'NEW')"))
+                .hasMessageContaining("LPAD");
     }
 
     @ParameterizedTest
@@ -279,13 +273,10 @@ class EntityRulesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"/* DRY_RUN */", "/* +DRY_RUN */", "/*dry_run*/", "/* JOB(a) RATE(units 5) */", "--+ DRY_RUN\n"})
-    void aHintWithoutItsPlusIsNoticed(String comment) throws SQLException {
+    void aHintWithoutItsPlusIsRefused(String comment) throws SQLException {
         String write = "UPDATE " + comment + " users SET email = 'a@x' WHERE id = '2'";
-        try (Client third = new Client(database + "&edition=3")) {
-            Proposals.assertRefused(third, write, "42000");
-            third.run("UPDATE /* no dry_run */ users SET email = '/* DRY_RUN */' WHERE id = '2'");
-        }
-        assertThat(Proposals.warnings(client, write)).contains("01P16");
+        Proposals.assertRefused(client, write, "42000");
+        client.run("UPDATE /* no dry_run */ users SET email = '/* DRY_RUN */' WHERE id = '2'");
     }
 
     @Test
@@ -293,7 +284,7 @@ class EntityRulesTest {
         Path file = Files.writeString(
                 folder.resolve("views.sql"),
                 "create view Listed as select id, email from app where sk = 'P'\nwith rules (pk = 'U#' || id);");
-        try (Client reader = new Client(database + "&edition=3&readOnly=true&viewsFile=" + file)) {
+        try (Client reader = new Client(database + "&readOnly=true&viewsFile=" + file)) {
             assertThat(reader.run("SELECT email FROM public.listed WHERE id = '2'"))
                     .containsExactly("b@x");
             assertThat(reader.run("UPDATE /*+ DRY_RUN */ listed SET email = 'a@x'"))

@@ -60,7 +60,7 @@ class LibrariesTest {
     @ValueSource(strings = {"onetable", "toolbox", "dynamoose", "pynamodb"})
     void readAllTheirItemsAfterSql(String library, @TempDir Path folder) throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
-                Client client = new Client(amazon.url() + "&scanPolicy=allow&edition=3&timeZone=UTC").script("""
+                Client client = new Client(amazon.url() + "&scanPolicy=allow&timeZone=UTC").script("""
       CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY, GLOBAL INDEX gsi1 (gsi1pk STRING PARTITION KEY, gsi1sk STRING SORT KEY))""")) {
             assertThat(application(library, amazon, "fill")).isEmpty();
             String proposal = Proposals.create(client, "app");

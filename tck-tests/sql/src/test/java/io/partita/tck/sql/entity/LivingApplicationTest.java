@@ -59,7 +59,7 @@ class LivingApplicationTest {
                 "'ALL'",
                 "'M#' || LEFT(placed, 7)"));
         guard = pick(List.of("TRUE", "TRUE", "status = 'OPEN'", "agent IS NOT NULL"));
-        try (Client opened = new Client("jdbc:partita:mem:?scanPolicy=allow&edition=" + (1 + random.nextInt(3)))) {
+        try (Client opened = new Client("jdbc:partita:mem:?scanPolicy=allow")) {
             client = opened.script(
                     "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY, GLOBAL INDEX g (gpk STRING PARTITION KEY, gsk STRING SORT KEY))");
             for (int nr = 5; nr < 85; nr++) {

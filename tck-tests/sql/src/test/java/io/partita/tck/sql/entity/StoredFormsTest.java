@@ -8,13 +8,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every way of writing gives a time or JSON the form that the application stores. */
 class StoredFormsTest {
     private final String database = "jdbc:partita:mem:" + UUID.randomUUID() + "?scanPolicy=allow&timeZone=UTC";
 
-    private Client with(String stored, int edition) throws SQLException {
-        return new Client(database + "&edition=" + edition)
+    private Client with(String stored) throws SQLException {
+        return new Client(database)
                 .script("CREATE TABLE t (id STRING PARTITION KEY)\nINSERT INTO t VALUE {'id': 'old', 'v': " + stored
                         + "}");
     }
@@ -29,7 +30,7 @@ class StoredFormsTest {
     1772359200000 | 1772445600500
     """)
     void aTimeTakesTheFormOfItsAttribute(String stored, String expected) throws SQLException {
-        try (Client client = with(stored, 3)) {
+        try (Client client = with(stored)) {
             client.script("""
       INSERT INTO t (id, v) VALUES ('values', @)
       INSERT INTO t (id, v) SELECT 'query', @
@@ -43,18 +44,16 @@ class StoredFormsTest {
     }
 
     @Test
-    void anOlderEditionKeepsTheFormOfAReplacedTimeAndWarnsOfANewOne() throws SQLException {
-        try (Client client = with("'2026-03-01T10:00:00.123456+0000'", 2)) {
+    void aShiftedTimeKeepsItsForm() throws SQLException {
+        try (Client client = with("'2026-03-01T10:00:00.123456+0000'")) {
             client.run("UPDATE t SET v = v + INTERVAL '1' DAY");
             assertThat(client.run("SELECT v FROM t")).containsExactly("2026-03-02T10:00:00.123456+0000");
-            assertThat(Proposals.warnings(client, "INSERT INTO t (id, v) VALUES ('new', NOW())"))
-                    .contains("01P60", "+0000");
         }
     }
 
     @Test
     void aKeyWithPynamoDbsOffsetIsFoundByItsTime() throws SQLException {
-        try (Client client = new Client(database + "&edition=3").script("""
+        try (Client client = new Client(database).script("""
     CREATE TABLE readings (dev STRING PARTITION KEY, "at" STRING SORT KEY)
     INSERT INTO readings VALUES ('d', '2026-03-01T10:00:00.000000+0000')
     INSERT INTO readings VALUES ('d', TIMESTAMP '2026-03-01 11:00:00')""")) {
@@ -68,17 +67,16 @@ class StoredFormsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"sql, 1", "sql, 3", "postgresql, 2", "postgresql, 3"})
-    void arrowsReadJsonTextAndAnEditKeepsItText(String dialect, int edition) throws SQLException {
-        try (Client setUp = with("'{\"unit\": \"C\", \"at\": [1]}'", 1);
-                Client client = new Client(database + "&dialect=" + dialect + "&edition=" + edition)) {
+    @ValueSource(strings = {"sql", "postgresql"})
+    void arrowsReadJsonTextAndAnEditKeepsItText(String dialect) throws SQLException {
+        try (Client setUp = with("'{\"unit\": \"C\", \"at\": [1]}'");
+                Client client = new Client(database + "&dialect=" + dialect)) {
             assertThat(client.statement().executeUpdate("DELETE FROM t WHERE v ->> 'unit' IS NULL"))
                     .isZero();
             assertThat(client.run("SELECT a.v -> 'at' ->> 0 FROM t a JOIN t b ON a.v ->> 'unit' = b.v ->> 'unit'"))
                     .containsExactly("1");
-            String warnings = Proposals.warnings(client, "UPDATE t SET v = jsonb_set(v::jsonb, '{unit}', '\"F\"')");
-            assertThat(setUp.run("SELECT TYPEOF(v) FROM t")).containsExactly(edition == 3 ? "S" : "M");
-            assertThat(warnings.contains("01P60")).isEqualTo(edition < 3);
+            client.run("UPDATE t SET v = jsonb_set(v::jsonb, '{unit}', '\"F\"')");
+            assertThat(setUp.run("SELECT TYPEOF(v) FROM t")).containsExactly("S");
             client.run("UPDATE t SET v = v::jsonb");
             assertThat(setUp.run("SELECT v.unit FROM t")).containsExactly("F");
         }

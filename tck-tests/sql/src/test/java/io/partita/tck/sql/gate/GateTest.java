@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GateTest {
     private static final String DONE = "{}";
     private static final String ALWAYS = " WITH (constraints = 'always')";
+private static final String ONLY_SQL = " WITH (constraints = 'sql')";
 
     private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
     private final PartitaServer server = Clients.serve(store, Authentication.NONE);
@@ -75,7 +76,7 @@ class GateTest {
     @Test
     void anIndexFindsWhatTheProtocolWrote() {
         clients.run(
-                "CREATE TABLE items (id INT PRIMARY KEY, a INT, b INT, c INT, d DATE UNIQUE)",
+                "CREATE TABLE items (id INT PRIMARY KEY, a INT, b INT, c INT, d DATE UNIQUE)" + ONLY_SQL,
                 "CREATE INDEX abc ON items (a, b, c)",
                 "CREATE INDEX ratio ON items ((a / b))",
                 "INSERT INTO items VALUES (1, 1, 1, 1, NULL)");
@@ -168,8 +169,7 @@ class GateTest {
     @CsvSource({"SELECT 1, false", "SELECT 1, true", "CHECK TABLE users, false", "CHECK TABLE users, true"})
     void aDuplicateIsStoredAndInheritsTheGuard(String meanwhile, boolean isOrdered) {
         clients.run(
-                "CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)",
-                "ALTER INDEX users_mail_key SET (ordered = " + isOrdered + ")");
+                "CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)" + ONLY_SQL, "ALTER INDEX users_mail_key SET (ordered = " + isOrdered + ")");
         IntStream.rangeClosed(1, 4)
                 .forEach(id ->
                         assertThat(clients.put("users", "id=" + id + " mail=a")).isEqualTo(DONE));
@@ -189,8 +189,8 @@ class GateTest {
     @Test
     void anOrphanIsStoredAndLinked() {
         clients.run(
-                "CREATE TABLE owners (id INT PRIMARY KEY)",
-                "CREATE TABLE pets (id INT PRIMARY KEY, boss INT REFERENCES owners)");
+                "CREATE TABLE owners (id INT PRIMARY KEY)" + ONLY_SQL,
+                "CREATE TABLE pets (id INT PRIMARY KEY, boss INT REFERENCES owners)" + ONLY_SQL);
         assertThat(List.of(clients.put("pets", "id=1 boss=1"), clients.put("owners", "id=1")))
                 .containsOnly(DONE);
         assertThat(clients.sql("DELETE FROM owners")).startsWith("!23503");

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class UniqueIndexTest {
     private static final String TAKEN = "!23505";
+private static final String ONLY_SQL = " WITH (constraints = 'sql')";
     private static final String USERS =
             "CREATE TABLE users (id INT PRIMARY KEY, m INT, n INT, CONSTRAINT by_m UNIQUE (m))";
 
@@ -184,8 +185,7 @@ class UniqueIndexTest {
         clients.run(
                 USERS + " WITH (constraints = 'always')",
                 "INSERT INTO users VALUES (1, 1, 1)",
-                "BEGIN",
-                "INSERT INTO users VALUES (2, 2, 2)");
+                "BEGIN", "INSERT INTO users VALUES (2, 2, 2)");
         clients.put("users", "id=3 m=2");
         assertThat(clients.send(
                         "UpdateTable",
@@ -197,10 +197,10 @@ class UniqueIndexTest {
         assertThat(storedGuards()).isEqualTo(2);
     }
 
-    /** A driver of 0.3.0 sends this after it has deleted one of two rows with a value. */
+    /** The writes delete one of two rows with a value, and give that value to a third. */
     @Test
     void aGuardIsNotHandedOverWhileAnotherRowKeepsItsValue() {
-        clients.run(USERS, "INSERT INTO users VALUES (1, 5, 0)");
+        clients.run(USERS + ONLY_SQL, "INSERT INTO users VALUES (1, 5, 0)");
         clients.put("users", "id=2 m=5");
         TableRules rules = TableRules.of(store.definition("users").schema());
         List<WriteRequest> writes = new ArrayList<>(List.of(
@@ -228,8 +228,8 @@ class UniqueIndexTest {
 
     @Test
     void aSharedValueIsFreeWhenATransactionHasDeletedItsLastRow() {
-        clients.run(USERS);
-        IntStream.rangeClosed(1, 110).forEach(id -> clients.put("users", "id=" + id + " m=5"));
+        clients.run(USERS + ONLY_SQL);
+IntStream.rangeClosed(1, 110).forEach(id -> clients.put("users", "id=" + id + " m=5"));
         clients.run("BEGIN");
         for (String rows : List.of("id < 105", "id = 107", "id < 110", "id = 110")) {
             assertThat(clients.sql("INSERT INTO users VALUES (0, 5, 0)")).startsWith(TAKEN);

@@ -64,9 +64,9 @@ final class Client implements AutoCloseable {
         }
     }
 
-    /** Runs statements as one transaction of edition 2, and returns {@link #DONE} or an SQLSTATE after an exclamation mark. */
+    /** Runs statements as one transaction, and returns {@link #DONE} or an SQLSTATE after an exclamation mark. */
     String migrate(List<String> statements) {
-        SessionOptions options = SessionOptions.DEFAULT.withEdition(2);
+        SessionOptions options = SessionOptions.DEFAULT;
         LocalTransaction transaction = new LocalSession(engine).begin(Isolation.READ_COMMITTED);
         try {
             for (String sql : statements) {

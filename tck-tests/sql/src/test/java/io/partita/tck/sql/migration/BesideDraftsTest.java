@@ -57,7 +57,7 @@ class BesideDraftsTest {
     void open() throws SQLException {
         url = home.open() + "?scanPolicy=allow&maxIntermediateBytes=1000000&";
         one = patient();
-        hasty = connect("edition=2&dialect=postgresql&lockTimeout=0");
+        hasty = connect("dialect=postgresql&lockTimeout=0");
         run(one, "CREATE TABLE t (id INT PRIMARY KEY, n INT); CREATE TABLE u (id INT PRIMARY KEY, pad TEXT)");
         run(
                 one,
@@ -80,7 +80,7 @@ class BesideDraftsTest {
     }
 
     private Client patient() throws SQLException {
-        return connect("edition=2&dialect=postgresql&lockTimeout=90");
+        return connect("dialect=postgresql&lockTimeout=90");
     }
 
     /** Returns the first column of the last statement. */
@@ -181,7 +181,7 @@ class BesideDraftsTest {
     @Test
     void aSmallWriteFailsTheWholeCommitWithItsOwnError() throws SQLException {
         run(one, "BEGIN; ALTER TABLE u RENAME TO v; INSERT INTO t VALUES (4, 40)");
-        run(connect("edition=1"), "INSERT INTO t VALUES (4, 41)");
+        run(connect("writeLocks=false"), "INSERT INTO t VALUES (4, 41)");
         assertThat(outcome(one, "COMMIT")).isEqualTo("23505");
         assertThat(run(hasty, "SELECT COUNT(*) FROM u")).isEqualTo("0");
     }
@@ -200,10 +200,11 @@ class BesideDraftsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTransactionWithoutLocksCannotDeleteTheParentOfALoad(boolean isLoadCommitted) throws SQLException {
-        Client other = connect("edition=1");
-        run(other, "BEGIN; DELETE FROM t WHERE id = 1");
+        Client other = connect("dialect=partiql");
+other.statement().getConnection().setAutoCommit(false);
+run(other, "DELETE FROM t WHERE id = 1");
         run(one, "BEGIN; " + LOAD + (isLoadCommitted ? "; COMMIT" : ""));
-        assertThat(outcome(other, "COMMIT")).isEqualTo("40001");
+        assertThatThrownBy(other.statement().getConnection()::commit).hasFieldOrPropertyWithValue("SQLState", "40001");
     }
 
     @ParameterizedTest
@@ -227,9 +228,9 @@ class BesideDraftsTest {
     @Test
     void aWriteWithAutoCommitWaitsForALockedTable() throws Exception {
         run(one, "BEGIN; LOCK TABLE u; CREATE TABLE c AS SELECT * FROM u");
-        assertThat(outcome(connect("edition=2&lockTimeout=0"), "INSERT INTO u (id) VALUES (1)"))
+        assertThat(outcome(connect("lockTimeout=0"), "INSERT INTO u (id) VALUES (1)"))
                 .isEqualTo("55P03");
-        Client other = connect("edition=2&lockTimeout=90");
+        Client other = connect("lockTimeout=90");
         Future<String> insert = threads.submit(() -> run(other, "INSERT INTO u (id) VALUES (2)"));
         Eventually.holds(() -> assertThat(isOtherWaiting(hasty)).isTrue());
         run(one, "DROP TABLE u; ALTER TABLE c RENAME TO u; COMMIT");
@@ -285,12 +286,23 @@ class BesideDraftsTest {
         }
     }
 
-    @Test
-    void aDefinitionOfEdition1CommitsADraftAndKeepsItsLocks() throws SQLException {
-        one.statement().getConnection().setAutoCommit(false);
-        run(one, "LOCK TABLE u; " + LOAD + "; SET partita.edition = 1; CREATE TABLE c (n INT)");
-        assertThat(run(hasty, "SELECT COUNT(*) FROM kids")).isEqualTo("1500");
-        assertThat(outcome(hasty, "INSERT INTO u VALUES (1)")).isEqualTo("55P03");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ROLLBACK",
+                "COMMIT",
+                "ALTER TABLE t RENAME TO gone; DROP TABLE gone CASCADE; CREATE TABLE t (id INT PRIMARY KEY, n INT); COMMIT"
+            })
+    void explicitLocksOutlastDefinitionsAndEndWithTheTransaction(String end) throws SQLException {
+        String attempt = "SELECT CAST(pg_try_advisory_xact_lock(7) AS INT)";
+        run(
+                one,
+                "BEGIN; SELECT pg_advisory_xact_lock(7); LOCK TABLE t; SELECT * FROM t WHERE id = 1 FOR UPDATE; UPDATE t SET n = 1");
+        run(one, "ALTER TABLE t ADD z INT DEFAULT 1; CREATE INDEX by_two ON t (n, z, id); ALTER TABLE t DROP COLUMN z");
+        assertThat(run(hasty, attempt)).isEqualTo("0");
+        assertThat(outcome(hasty, "UPDATE t SET n = 2")).isEqualTo("55P03");
+        run(one, end);
+        assertThat(run(hasty, "UPDATE t SET n = 2; " + attempt)).isEqualTo("1");
     }
 
     @Test
@@ -322,7 +334,7 @@ class BesideDraftsTest {
                 one,
                 "BEGIN; INSERT INTO u SELECT i, REPEAT('x', 9000) FROM generate_series(1, 300) g (i); SAVEPOINT s; DELETE FROM u WHERE id > 9");
         run(one, "ROLLBACK TO s; UPDATE u SET pad = pad || 'y'; COMMIT; BEGIN; UPDATE u SET pad = pad || 'z'");
-        run(connect("edition=1"), "UPDATE u SET pad = 'other' WHERE id = 300");
+        run(connect("writeLocks=false"), "UPDATE u SET pad = 'other' WHERE id = 300");
         assertThat(outcome(one, "COMMIT")).isEqualTo("40001");
         assertThat(run(one, "SELECT COUNT(*) FROM u WHERE pad LIKE '%xy'")).isEqualTo("299");
     }
@@ -335,7 +347,7 @@ class BesideDraftsTest {
                 "INSERT INTO u SELECT id, 'x' FROM t"
             })
     void withoutSnapshotsASerializableDraftHoldsWhatItReads(String reading) throws SQLException {
-        Client reader = connect("edition=2&dialect=postgresql&snapshotAge=0");
+        Client reader = connect("dialect=postgresql&snapshotAge=0");
         run(reader, SNAPSHOT + "; ALTER TABLE u ADD z INT; " + reading);
 
         assertThatThrownBy(() -> hasty.run("INSERT INTO t VALUES (4, 40)"))

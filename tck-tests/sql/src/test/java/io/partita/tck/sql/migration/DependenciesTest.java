@@ -7,7 +7,6 @@ import io.partita.tck.sql.estimates.Client;
 import io.partita.tck.sql.golden.Home;
 import io.partita.tck.sql.golden.MemoryHome;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -17,10 +16,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What depends on a table, a view, a type or a sequence: in each edition, and beside the drafts of other clients. */
+/** What depends on a table, a view, a type or a sequence: alone, and beside the drafts of other clients. */
 @Timeout(300)
 class DependenciesTest {
-    private static final String POSTGRESQL = "dialect=postgresql&edition=";
+    private static final String POSTGRESQL = "dialect=postgresql";
 
     private final Home home = home();
     private final List<Client> clients = new ArrayList<>();
@@ -35,8 +34,8 @@ class DependenciesTest {
     @BeforeEach
     void open() throws SQLException {
         url = home.open() + "?scanPolicy=allow&";
-        one = connect(POSTGRESQL + 3);
-        hasty = connect(POSTGRESQL + "3&lockTimeout=0");
+        one = connect(POSTGRESQL);
+        hasty = connect(POSTGRESQL + "&lockTimeout=0");
         one.script("""
                 CREATE TYPE mood AS ENUM ('sad', 'glad')
                 CREATE SEQUENCE counter
@@ -60,39 +59,37 @@ class DependenciesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            ALTER TABLE tab DROP COLUMN IF EXISTS b; SELECT "B" FROM tab | 42703 | 3
-            CREATE VIEW v AS SELECT a FROM tab; DROP TABLE tab | `` | 2BP01
-            CREATE VIEW v AS SELECT a FROM tab; ALTER TABLE tab DROP a | `` | 2BP01
-            CREATE VIEW v AS SELECT a FROM tab; ALTER TABLE tab ALTER a TYPE TEXT | `` | 2BP01
-            CREATE VIEW v AS SELECT a FROM tab; CREATE VIEW w AS SELECT a FROM v; DROP VIEW v | `` | 2BP01
-            CREATE VIEW v AS SELECT a, id FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | 2BP01
-            CREATE TABLE t2 (a BIGINT); CREATE VIEW v AS SELECT a FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM t2 | `` | 2BP01
-            CREATE TABLE t2 (a FLOAT8); CREATE VIEW v AS SELECT a FROM t2; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | 2BP01
-            CREATE TABLE t2 (a NUMERIC); CREATE VIEW v AS SELECT * FROM t2; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | 2BP01
-            CREATE VIEW v AS SELECT 1 AS a; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | ``
-            CREATE VIEW v AS SELECT NULL::integer AS a; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | ``
-            CREATE VIEW v AS SELECT a + 1 AS a, length('x') AS id FROM tab; CREATE OR REPLACE VIEW v AS SELECT a, id FROM tab | `` | ``
-            CREATE VIEW v AS SELECT MAX(a) AS a FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | `` | ``
-            CREATE VIEW v AS SELECT * FROM tab; ALTER TABLE tab ADD secret INT DEFAULT 9; SELECT secret FROM v | 9 | 42703
-            CREATE TABLE t2 (LIKE tab INCLUDING ALL); INSERT INTO t2 (a) VALUES (1) RETURNING id | 1 | 2
-            CREATE TABLE t2 (n INT DEFAULT nextval('tab_id_seq')); DROP TABLE tab | `` | 2BP01
-            ALTER SEQUENCE counter OWNED BY tab.a; ALTER TABLE tab DROP a; SELECT nextval('counter') | 1 | 42P01
-            CREATE INDEX ON tab (abs(a)); DROP INDEX tab_a_idx | `` | 42704
-            CREATE UNIQUE INDEX one ON tab (a); ALTER TABLE tab DROP CONSTRAINT IF EXISTS one; INSERT INTO tab (a) VALUES (2) | `` | 23505
-            ALTER TABLE tab RENAME TO old; CREATE TABLE tab (id INT PRIMARY KEY); ALTER TABLE tab DROP CONSTRAINT tab_pkey | `` | 42704
-            CREATE VIEW v AS SELECT id, a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey | `` | 2BP01
-            CREATE VIEW v AS SELECT a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey CASCADE; SELECT a FROM v | 42000 | 42P01
-            ALTER TABLE tab ADD CONSTRAINT other PRIMARY KEY (id) | `` | 42000
-            ALTER TABLE tab ADD UNIQUE (a) INCLUDE ("B"); ALTER TABLE tab DROP CONSTRAINT tab_a_key | `` | 42704
-            CREATE INDEX tab_pkey ON tab (a) | `` | 42P07
-            CREATE TABLE "Post" (id SERIAL PRIMARY KEY); SELECT pg_get_serial_sequence('"Post"', 'id') | post_id_seq | public."Post_id_seq"
-            ALTER TABLE tab ADD c INT NOT NULL DEFAULT 0, ALTER c DROP DEFAULT | `` | 42703
+            ALTER TABLE tab DROP COLUMN IF EXISTS b; SELECT "B" FROM tab | 3
+            CREATE VIEW v AS SELECT a FROM tab; DROP TABLE tab | 2BP01
+            CREATE VIEW v AS SELECT a FROM tab; ALTER TABLE tab DROP a | 2BP01
+            CREATE VIEW v AS SELECT a FROM tab; ALTER TABLE tab ALTER a TYPE TEXT | 2BP01
+            CREATE VIEW v AS SELECT a FROM tab; CREATE VIEW w AS SELECT a FROM v; DROP VIEW v | 2BP01
+            CREATE VIEW v AS SELECT a, id FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | 2BP01
+            CREATE TABLE t2 (a BIGINT); CREATE VIEW v AS SELECT a FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM t2 | 2BP01
+            CREATE TABLE t2 (a FLOAT8); CREATE VIEW v AS SELECT a FROM t2; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | 2BP01
+            CREATE TABLE t2 (a NUMERIC); CREATE VIEW v AS SELECT * FROM t2; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | 2BP01
+            CREATE VIEW v AS SELECT 1 AS a; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | ``
+            CREATE VIEW v AS SELECT NULL::integer AS a; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | ``
+            CREATE VIEW v AS SELECT a + 1 AS a, length('x') AS id FROM tab; CREATE OR REPLACE VIEW v AS SELECT a, id FROM tab | ``
+            CREATE VIEW v AS SELECT MAX(a) AS a FROM tab; CREATE OR REPLACE VIEW v AS SELECT a FROM tab | ``
+            CREATE VIEW v AS SELECT * FROM tab; ALTER TABLE tab ADD secret INT DEFAULT 9; SELECT secret FROM v | 42703
+            CREATE TABLE t2 (LIKE tab INCLUDING ALL); INSERT INTO t2 (a) VALUES (1) RETURNING id | 2
+            CREATE TABLE t2 (n INT DEFAULT nextval('tab_id_seq')); DROP TABLE tab | 2BP01
+            ALTER SEQUENCE counter OWNED BY tab.a; ALTER TABLE tab DROP a; SELECT nextval('counter') | 42P01
+            CREATE INDEX ON tab (abs(a)); DROP INDEX tab_a_idx | 42704
+            CREATE UNIQUE INDEX one ON tab (a); ALTER TABLE tab DROP CONSTRAINT IF EXISTS one; INSERT INTO tab (a) VALUES (2) | 23505
+            ALTER TABLE tab RENAME TO old; CREATE TABLE tab (id INT PRIMARY KEY); ALTER TABLE tab DROP CONSTRAINT tab_pkey | 42704
+            CREATE VIEW v AS SELECT id, a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey | 2BP01
+            CREATE VIEW v AS SELECT a FROM tab GROUP BY id; ALTER TABLE tab DROP CONSTRAINT tab_pkey CASCADE; SELECT a FROM v | 42P01
+            ALTER TABLE tab ADD CONSTRAINT other PRIMARY KEY (id) | 42000
+            ALTER TABLE tab ADD UNIQUE (a) INCLUDE ("B"); ALTER TABLE tab DROP CONSTRAINT tab_a_key | 42704
+            CREATE INDEX tab_pkey ON tab (a) | 42P07
+            CREATE TABLE "Post" (id SERIAL PRIMARY KEY); SELECT pg_get_serial_sequence('"Post"', 'id') | public."Post_id_seq"
+            ALTER TABLE tab ADD c INT NOT NULL DEFAULT 0, ALTER c DROP DEFAULT | 42703
             """)
-    void anOlderEditionKeepsItsMeaning(String script, String before, String inEdition3) throws SQLException {
-        assertThat(outcome(one, "BEGIN; " + script)).isEqualTo(inEdition3);
-        one.run("ROLLBACK");
-        assertThat(outcome(connect(POSTGRESQL + 2), script)).isEqualTo(before);
-    }
+    void aDefinitionRespectsNamesAndDependents(String script, String expected) throws SQLException {
+        assertThat(outcome(one, "BEGIN; " + script)).isEqualTo(expected);
+        }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -118,21 +115,6 @@ class DependenciesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            ALTER TABLE tab DROP COLUMN IF EXISTS b
-            CREATE TABLE t2 (LIKE tab INCLUDING ALL)
-            CREATE TABLE t2 (n INT DEFAULT nextval('tab_id_seq')); DROP TABLE tab
-            CREATE UNIQUE INDEX one ON tab (a); ALTER TABLE tab DROP CONSTRAINT IF EXISTS one
-            """)
-    void anOlderEditionWarnsOfWhatItLoses(String script) throws SQLException {
-        Client older = connect(POSTGRESQL + 2);
-        assertThat(outcome(older, script)).isEmpty();
-        SQLWarning warning = older.statement().getWarnings();
-        assertThat((Throwable) warning).hasMessageContaining("edition=3");
-        assertThat(warning.getSQLState()).isEqualTo("01P60");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             CREATE VIEW v AS SELECT a FROM tab; CREATE VIEW w AS SELECT a FROM v; DROP VIEW v CASCADE; CREATE VIEW w AS SELECT 1 AS a | ``
             CREATE VIEW v AS SELECT a FROM tab; CREATE VIEW w AS SELECT 1 AS a FROM v; ALTER TABLE tab DROP a CASCADE; SELECT a FROM w | 42P01
             CREATE VIEW v AS SELECT id FROM tab; ALTER TABLE tab DROP a CASCADE; SELECT id FROM v | 1
@@ -150,8 +132,8 @@ class DependenciesTest {
             SELECT ENCODE(DIGEST('a', 'sha1'), 'hex') | 86f7e437faa5a7fce15d1ddcb9eaeaea377667b8
             SELECT GET_BYTE(DECODE('01ff', 'hex'), 1) + OCTET_LENGTH(GEN_RANDOM_BYTES(19)) | 274
             """)
-    void everyEditionGetsTheseResults(String script, String expected) throws SQLException {
-        for (String properties : List.of("edition=2", "edition=3", POSTGRESQL + 2, POSTGRESQL + 3)) {
+    void bothDialectsGetTheseResults(String script, String expected) throws SQLException {
+        for (String properties : List.of("dialect=sql", POSTGRESQL)) {
             Client client = connect(properties + "&tablePrefix=p" + clients.size() + "_");
             client.script("""
                     CREATE SEQUENCE counter

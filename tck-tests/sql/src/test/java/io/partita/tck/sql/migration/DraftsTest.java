@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Definitions and large writes within transactions of edition 2, beside another client. */
+/** Definitions and large writes within transactions, beside another client. */
 @Timeout(120)
 class DraftsTest {
     Client migrator;
@@ -37,7 +37,7 @@ class DraftsTest {
 
     @BeforeEach
     void open() throws SQLException {
-        url = database() + "edition=2&scanPolicy=allow";
+        url = database() + "scanPolicy=allow";
         migrator = new Client(url + "&maxIntermediateBytes=1000000").script("""
     CREATE TABLE bids (id SERIAL PRIMARY KEY, price INT, note TEXT UNIQUE)
     CREATE TABLE docs (pk STRING PARTITION KEY, sk NUMBER SORT KEY)

@@ -23,7 +23,7 @@ class ForkedRowsTest {
     @BeforeEach
     void connect() throws SQLException {
         client = new Client(
-                        "jdbc:partita:mem:?edition=2&dialect=postgresql&scanPolicy=allow&maxSpillBytes=1000000&maxIntermediateBytes=1000000")
+                        "jdbc:partita:mem:?dialect=postgresql&scanPolicy=allow&maxSpillBytes=1000000&maxIntermediateBytes=1000000")
                 .script("CREATE TABLE orders (id INT PRIMARY KEY, n INT, code INT UNIQUE, note TEXT)");
     }
 
@@ -79,7 +79,7 @@ class ForkedRowsTest {
     @Tag("extended")
     @Timeout(600)
     void aLongFillingOfAUniqueIndexEnds(@TempDir Path folder) throws SQLException {
-        try (Client large = new Client("jdbc:partita:file:" + folder + "?edition=2&scanPolicy=allow")) {
+        try (Client large = new Client("jdbc:partita:file:" + folder + "?scanPolicy=allow")) {
             large.script("""
         CREATE TABLE codes (id INT PRIMARY KEY, code INT)
         INSERT INTO codes SELECT n, -n FROM generate_series(1, 2000000) g (n)
@@ -108,7 +108,7 @@ class ForkedRowsTest {
             DROP TABLE wide; CREATE TABLE wide (id INT PRIMARY KEY) | SELECT COUNT(*) FROM wide | 0
             """)
     void theNextStatementNeedNotWaitForTheFolding(String next, String query, String result) throws SQLException {
-        try (Client own = new Client("jdbc:partita:mem:?edition=2&dialect=postgresql&scanPolicy=allow")) {
+        try (Client own = new Client("jdbc:partita:mem:?dialect=postgresql&scanPolicy=allow")) {
             own.script("""
                     CREATE TABLE wide (id INT PRIMARY KEY, n INT, code INT, note TEXT)
                     CREATE INDEX by_code ON wide (code)

@@ -114,8 +114,7 @@ class KilledMigrationsTest {
     }
 
     private static Client connect(String url, String prefix) throws SQLException {
-        return new Client(
-                url + "?edition=2&execution=driver&findRouters=false&lockTimeout=120&tablePrefix=" + prefix + "_");
+        return new Client(url + "?execution=driver&findRouters=false&lockTimeout=120&tablePrefix=" + prefix + "_");
     }
 
     private String prepare(String prefix) throws SQLException {
@@ -150,7 +149,7 @@ class KilledMigrationsTest {
     @ValueSource(ints = {1, 3})
     void killingAllLeavesTheOldStateUntilTheVerdict(int count) throws Exception {
         install(count);
-        String url = processes.get(0).url() + "?dialect=postgresql&edition=2&execution=driver&lockTimeout=120";
+        String url = processes.get(0).url() + "?dialect=postgresql&execution=driver&lockTimeout=120";
         try (Client client = new Client(url)) {
             client.script(
                     "CREATE TABLE bids (id INT PRIMARY KEY, price INT)\nINSERT INTO bids SELECT n, 1 FROM generate_series(1, 1200) g (n)");

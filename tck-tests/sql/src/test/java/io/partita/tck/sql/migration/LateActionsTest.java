@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The later rows of a statement in a draft are found as they were before it, whatever foreign keys do. */
 final class LateActionsTest {
 
-    private static final String URL =
-            "jdbc:partita:mem:?edition=2&dialect=postgresql&scanPolicy=allow&atomicStatements=always";
+    private static final String URL = "jdbc:partita:mem:?dialect=postgresql&scanPolicy=allow&atomicStatements=always";
     private static final String SERIES = " FROM generate_series(0, 1499) g (i)";
 
     @ParameterizedTest

@@ -77,8 +77,8 @@ public final class MigrationScript {
     public static List<String> succeeding(long seed) throws SQLException {
         MigrationScript script = new MigrationScript(new Random(seed));
         List<String> kept = new ArrayList<>();
-        try (Client client = new Client("jdbc:partita:mem:" + UUID.randomUUID() + "?edition=2")
-                .script(String.join("\n", SCHEMA) + "\nBEGIN")) {
+        try (Client client =
+                new Client("jdbc:partita:mem:" + UUID.randomUUID()).script(String.join("\n", SCHEMA) + "\nBEGIN")) {
             while (kept.size() < 16) {
                 String sql = kept.size() == 5
                         ? "SAVEPOINT earlier"

@@ -96,7 +96,7 @@ class MigrationToolsTest {
     private void checkInProduction(int processes, boolean usesPgjdbc, Path place) throws Exception {
         try (Production production = new Production(place, processes);
                 Tenant tenant = production.newDatabase()) {
-            String own = tenant.url() + "&dialect=postgresql&edition=2";
+            String own = tenant.url() + "&dialect=postgresql";
             check("flyway", usesPgjdbc ? tenant.urlOfPort() : own, own, () -> {
                 tenant.protect();
                 tenant.beginBackup();
@@ -115,10 +115,10 @@ class MigrationToolsTest {
         try (ServingProcess server = new ServingProcess(
                         FreePorts.one(),
                         folder.resolve("server.log"),
-                        List.of("server", "--memory", "--no-auth", "--edition=2", "--pg-port=" + port))
+                        List.of("server", "--memory", "--no-auth", "--pg-port=" + port))
                 .start("-XX:TieredStopAtLevel=1")
                 .awaitReady()) {
-            String own = server.url() + "?dialect=postgresql&edition=2";
+            String own = server.url() + "?dialect=postgresql";
             String url = usesPort ? "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=ann" : own;
             check(tool, url, own, () -> {});
         }

@@ -38,8 +38,7 @@ final class RowSetsTest {
     RowSetsTest() throws SQLException {}
 
     private static Connection connect(String properties) throws SQLException {
-        return DriverManager.getConnection(
-                "jdbc:partita:mem:" + UUID.randomUUID() + "?edition=2&scanPolicy=allow" + properties);
+        return DriverManager.getConnection("jdbc:partita:mem:" + UUID.randomUUID() + "?scanPolicy=allow" + properties);
     }
 
     @AfterEach

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In edition 3, a script leaves the rows and the catalog that it leaves in PostgreSQL, and so does a dump of its result. */
+/** A script leaves the rows and the catalog that it leaves in PostgreSQL, and so does a dump of its result. */
 @Tag("postgresql")
 @Timeout(1_800)
 class SeededCatalogsTest {
     private static final int SEEDS = Integer.getInteger("migration.seeds", Level.pick(3, 60));
     private static final int ROUNDS = 6;
     private static final int STEPS = 15;
-    private static final String SETTINGS = "?dialect=postgresql&edition=3";
+    private static final String SETTINGS = "?dialect=postgresql";
     private static final Pattern LENIENT =
             Pattern.compile("INSERT|UPDATE|SELECT id|CREATE( OR REPLACE)? VIEW|CREATE UNIQUE INDEX IF");
     private static final List<String> FAILED = List.of("failed");
@@ -108,23 +108,22 @@ class SeededCatalogsTest {
             }
             try (Client source = new Client(url);
                     Client copy = new Client(newDatabase())) {
-                // The shell loads a dump with these settings.
+                // The shell loads a dump in this dialect.
                 Connection loader = copy.statement().getConnection();
-                choose(loader, "2", "sql");
+                choose(loader, "sql");
                 for (ScriptReader.Piece statement :
                         ScriptReader.statements(source.dump()).toList()) {
                     assertThat(result(loader, statement.text()))
                             .as(() -> history + "\nthen the dump's " + statement.text() + " " + lastMessage)
                             .isNotEqualTo(FAILED);
                 }
-                choose(loader, "3", "postgresql");
+                choose(loader, "postgresql");
                 history.append("and a dump; ");
                 survey(loader);
             }
         }
 
-        private static void choose(Connection client, String edition, String dialect) throws SQLException {
-            client.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.EDITION, edition);
+        private static void choose(Connection client, String dialect) throws SQLException {
             client.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, dialect);
         }
 

@@ -43,7 +43,7 @@ class SeededMigrationsTest {
 
     @Test
     void embedded() throws Exception {
-        compare(SEEDS, seed -> "jdbc:partita:mem:migration-" + UUID.randomUUID() + "?dialect=postgresql&edition=2");
+        compare(SEEDS, seed -> "jdbc:partita:mem:migration-" + UUID.randomUUID() + "?dialect=postgresql");
     }
 
     @ParameterizedTest
@@ -55,8 +55,7 @@ class SeededMigrationsTest {
             String url = home.open();
             compare(
                     1 + SEEDS / 5,
-                    seed -> url + "?dialect=postgresql&edition=2&execution=" + execution + "&tablePrefix=s" + seed
-                            + "_");
+                    seed -> url + "?dialect=postgresql&execution=" + execution + "&tablePrefix=s" + seed + "_");
         } finally {
             home.close();
         }
@@ -67,7 +66,7 @@ class SeededMigrationsTest {
     void inACluster(@TempDir Path directory) throws Exception {
         ClusterHome home = new ClusterHome(directory, 2);
         try {
-            compare(1, seed -> home.open() + "?dialect=postgresql&edition=2");
+            compare(1, seed -> home.open() + "?dialect=postgresql");
         } finally {
             home.stop();
         }
@@ -101,8 +100,7 @@ class SeededMigrationsTest {
 
     /** A backup that begins beside the end of a transaction has all tables as they were before it, or as they are after it. */
     private static void compareBesideBackups(long seed, Tenant tenant) throws Exception {
-        List<String> urls =
-                List.of(tenant.url() + "&dialect=postgresql&edition=2", tenant.urlOfPort() + "&socketTimeout=120");
+        List<String> urls = List.of(tenant.url() + "&dialect=postgresql", tenant.urlOfPort() + "&socketTimeout=120");
         try (PostgreSqlServer server = PostgreSqlServer.start();
                 Connection judge = server.connect("");
                 Connection migrator = DriverManager.getConnection(urls.get(Math.floorMod(seed, 2)));

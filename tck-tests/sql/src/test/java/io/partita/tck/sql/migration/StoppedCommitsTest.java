@@ -23,7 +23,7 @@ class StoppedCommitsTest {
     private Path folder;
 
     private Client connect() throws SQLException {
-        return new Client("jdbc:partita:file:" + folder + "?edition=2&dialect=postgresql");
+        return new Client("jdbc:partita:file:" + folder + "?dialect=postgresql");
     }
 
     private static void begin(Client client) throws SQLException {

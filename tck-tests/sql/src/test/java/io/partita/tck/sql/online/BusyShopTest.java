@@ -27,7 +27,7 @@ class BusyShopTest {
 
     @ParameterizedTest
     @Tag("ci")
-    @ValueSource(strings = {"dialect=postgresql", "edition=2&writeLocks=true&tablePrefix=shop_"})
+    @ValueSource(strings = {"dialect=postgresql", "tablePrefix=shop_"})
     void embedded(String properties) throws Exception {
         migrate("jdbc:partita:mem:busy-" + UUID.randomUUID(), properties);
     }

@@ -22,7 +22,7 @@ class IndexedConstraintsTest {
     private static final String REFERENCE =
             "ALTER TABLE orders ADD CONSTRAINT bought FOREIGN KEY (buyer) REFERENCES buyers";
 
-    private final String url = "jdbc:partita:mem:indexed-" + UUID.randomUUID() + "?edition=2";
+    private final String url = "jdbc:partita:mem:indexed-" + UUID.randomUUID();
     private final Client client = new Client(url);
 
     IndexedConstraintsTest() throws SQLException {
@@ -169,9 +169,8 @@ class IndexedConstraintsTest {
         assertThat(client.run("SELECT COUNT(*) FROM CHANGES(orders)")).containsExactly("0");
         assertThat(client.run("SELECT id FROM orders.by_buyer WHERE buyer = 1 AND LOWER(code) = 'c4'"))
                 .containsExactly("4");
-        for (String edition : List.of("edition=1", "edition=2")) {
-            int buyer = edition.endsWith("1") ? 1 : 2;
-            try (Client writer = new Client(url.replace("edition=2", edition))) {
+        for (int buyer : List.of(1, 2)) {
+            try (Client writer = new Client(url + "?writeLocks=" + (buyer == 2))) {
                 writer.run("BEGIN ISOLATION LEVEL " + level);
                 writer.run("SELECT * FROM orders WHERE buyer = " + buyer);
                 writer.run("UPDATE orders SET n = 7 WHERE id < 100 AND buyer = " + buyer);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.sql.estimates.Client;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OnlineChangesTest {
 
     private static final String UNIQUE = "CREATE UNIQUE INDEX CONCURRENTLY by_code ON orders (code)";
+private static final String OPEN = "ALTER TABLE orders SET (columns = 'open')";
 
     private final String url = "jdbc:partita:mem:online-" + UUID.randomUUID() + "?throttleTimeout=0";
     private final Client owner = new Client(url);
@@ -101,6 +103,7 @@ class OnlineChangesTest {
 
     @Test
     void aRenamedColumnKeepsItsIndexViewsAndChildren() throws SQLException {
+owner.run(OPEN);
         owner.script(
                 "CREATE VIEW mails AS SELECT id, mail FROM orders\nCREATE TABLE letters (id INT PRIMARY KEY, mail TEXT REFERENCES orders (mail))");
         assertThat(change("ALTER TABLE orders RENAME mail TO email", () -> {
@@ -167,6 +170,7 @@ class OnlineChangesTest {
 
     @Test
     void aStreamKeepsTheNamesOfItsKey() throws SQLException {
+owner.run(OPEN);
         owner.run("ALTER TABLE orders SET (stream = 'new_image')");
         assertThatThrownBy(() -> owner.run("ALTER TABLE orders RENAME id TO num"))
                 .hasMessageContaining("a stream");
@@ -175,7 +179,7 @@ class OnlineChangesTest {
 
     @Test
     void aTransactionRenamesAKey() throws SQLException {
-        try (Client migrator = new Client(url + "&edition=2")) {
+        try (Client migrator = new Client(url)) {
             migrator.script("BEGIN\nALTER TABLE orders RENAME id TO num\nDELETE FROM orders WHERE num = 1\nCOMMIT");
         }
         assertThat(other.run("SELECT MIN(num) FROM orders")).containsExactly("2");
@@ -183,6 +187,7 @@ class OnlineChangesTest {
 
     @Test
     void aNameThatRowsHaveAlreadyIsMergedAsInASmallTable() throws SQLException {
+owner.run(OPEN);
         other.run("UPDATE orders SET label = 'own' WHERE id = 700");
         assertThat(state(() -> owner.run("ALTER TABLE orders RENAME code TO label")))
                 .isEqualTo("42710");
@@ -258,18 +263,21 @@ class OnlineChangesTest {
         other.script("UPDATE orders SET note = 'new' WHERE id = 2\nCOMMIT");
         assertThat(owner.run("SELECT code FROM orders WHERE id = 1 OR note = 'new' ORDER BY id"))
                 .containsExactly("kept", "C2");
-        for (String change :
-                List.of("ADD weight INT", "ALTER buyer TYPE INT USING buyer * 100", "ADD paid INT DEFAULT 0")) {
-            other.script("BEGIN\nINSERT INTO orders (id, buyer, weight) VALUES (0, 1, 1)");
-            owner.run("ALTER TABLE orders " + change);
-            assertThat(state(() -> other.run("COMMIT"))).as(change).isEqualTo("40001");
-        }
+        owner.run(OPEN);
+// No definition waits for a transaction of this dialect.
+try (Client lockless = new Client(url + "&dialect=partiql")) {
+Connection connection = lockless.statement().getConnection();
+connection.setAutoCommit(false);
+for (String change : List.of("ADD weight INT", "ALTER buyer TYPE INT USING buyer * 100", "ADD paid INT DEFAULT 0")) {
+lockless.run("INSERT INTO orders VALUE {'id': 0, 'buyer': 1, 'weight': 1}");
+owner.run("ALTER TABLE orders " + change);
+assertThat(state(connection::commit)).as(change).isEqualTo("40001"); } }
     }
 
     @Test
-    void aDefinitionGivesWayToAnOpenTransactionInEdition2() throws SQLException {
-        try (Client writer = new Client(url + "&edition=2");
-                Client hasty = new Client(url + "&edition=2&lockTimeout=0")) {
+    void aDefinitionGivesWayToAnOpenTransaction() throws SQLException {
+        try (Client writer = new Client(url);
+                Client hasty = new Client(url + "&lockTimeout=0")) {
             writer.script("BEGIN\nUPDATE orders SET code = 'kept' WHERE id = 1");
             for (String change : List.of(
                     "ALTER TABLE orders DROP code",
@@ -282,9 +290,8 @@ class OnlineChangesTest {
             }
             hasty.run("ALTER TABLE orders ADD note TEXT");
             writer.script("COMMIT\nBEGIN\nDELETE FROM orders WHERE id = 1");
-            other.run("ALTER TABLE orders DROP note");
-            assertThat(other.statement().getWarnings().getSQLState()).isEqualTo("01P60");
-            assertThat(state(() -> writer.run("COMMIT"))).isEqualTo("40001");
+            assertThat(state(() -> hasty.run("ALTER TABLE orders DROP note"))).isEqualTo("55P03");
+            writer.run("ROLLBACK");
             assertThat(owner.run("SELECT code FROM orders WHERE id = 1")).containsExactly("kept");
         }
     }

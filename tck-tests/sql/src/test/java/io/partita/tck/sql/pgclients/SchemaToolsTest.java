@@ -63,7 +63,7 @@ class SchemaToolsTest {
         partita = new ServingProcess(
                         FreePorts.one(),
                         directory.resolve("server.log"),
-                        List.of("server", "--memory", "--no-auth", "--edition=2", "--pg-port=" + port))
+                        List.of("server", "--memory", "--no-auth", "--pg-port=" + port))
                 .start("-XX:TieredStopAtLevel=1");
         postgresql = PostgreSqlServer.start();
         partita.awaitReady();

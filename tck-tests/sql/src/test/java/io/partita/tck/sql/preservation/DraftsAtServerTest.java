@@ -46,7 +46,6 @@ class DraftsAtServerTest {
             statement.execute("CREATE TABLE rounds (id INT PRIMARY KEY, round INT)");
             statement.execute(
                     "INSERT INTO counts VALUES (1, 0, 0); INSERT INTO rounds SELECT n, 0 FROM generate_series(1, 600) g (n)");
-            statement.execute("SET partita.edition = 2");
             AtomicBoolean isOver = new AtomicBoolean();
             FutureTask<Long> hits = repeat(
                     isOver,
@@ -73,7 +72,6 @@ class DraftsAtServerTest {
             assertThat(looks.get()).isPositive();
             assertThat(hits.get()).isPositive().isEqualTo(number(admin, "SELECT hits FROM counts WHERE id = 1"));
             try (Statement denied = narrow.createStatement()) {
-                denied.execute("SET partita.edition = 2");
                 assertThatThrownBy(() -> denied.execute("BEGIN; DELETE FROM rounds; DROP TABLE counts; COMMIT"))
                         .hasMessageContaining("needs the permissions");
             }

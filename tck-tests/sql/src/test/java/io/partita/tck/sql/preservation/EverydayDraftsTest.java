@@ -30,7 +30,6 @@ class EverydayDraftsTest {
                 try (Connection clerk = way.equals("port")
                         ? server.connectToPort("clerk", 0, "")
                         : server.connect("clerk", "execution=" + way)) {
-                    Answers.run(clerk, "SET partita.edition = 2");
                     Answers.run(
                             clerk,
                             "BEGIN",
@@ -75,7 +74,7 @@ class EverydayDraftsTest {
                 clients.add(client);
                 String rows = "SELECT i, REPEAT('x', 9000) pad FROM generate_series(1, 400) g (i)";
                 try {
-                    Answers.run(client, "SET partita.edition = 2", "BEGIN");
+                    Answers.run(client, "BEGIN");
                     if (number % 2 == 0) {
                         Answers.run(client, "CREATE TABLE t" + number + " AS " + rows);
                     } else {

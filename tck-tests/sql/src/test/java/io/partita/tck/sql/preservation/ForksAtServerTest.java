@@ -284,8 +284,8 @@ class ForksAtServerTest {
     @ValueSource(strings = {"server", "driver", "port"})
     void aMigrationNeedsOnlyTheRightsOnItsTables(String way) throws Exception {
         try (Connection connection = way.equals("port")
-                ? server.connectToPort("owner", 0, "options=-c%20partita.edition=2")
-                : server.connect("owner", "edition=2&dialect=postgresql&execution=" + way)) {
+                ? server.connectToPort("owner", 0, "")
+                : server.connect("owner", "dialect=postgresql&execution=" + way)) {
             String script = """
     CREATE TABLE own_a (id INT PRIMARY KEY, code INT UNIQUE, n INT)
     INSERT INTO own_a VALUES (1, 1, 1), (2, 2, 2)

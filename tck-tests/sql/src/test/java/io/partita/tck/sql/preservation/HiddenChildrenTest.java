@@ -45,7 +45,7 @@ class HiddenChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"port", "execution=driver&tablePrefix=dev_", "edition=3&database=shop"})
+    @ValueSource(strings = {"port", "execution=driver&tablePrefix=dev_", "database=shop"})
     void onlyWhatWouldLeaveOrphansIsRefused(String way) throws Exception {
         try (Connection admin = connect("admin", "")) {
             Answers.run(admin, "CREATE DATABASE IF NOT EXISTS shop");

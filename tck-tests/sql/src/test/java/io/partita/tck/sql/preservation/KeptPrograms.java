@@ -37,14 +37,14 @@ record KeptPrograms(Installation released, Installation current) {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
         SoftAssertions differences = new SoftAssertions();
-        int cell = random.nextInt(8);
+        int cell = random.nextInt(4);
         for (String user : Stream.concat(
                         Stream.of("admin"), POLICIES.keySet().stream().sorted())
                 .toList()) {
-            for (int i = 0; i < Level.pick(1, 8); i++, cell++) {
+            for (int i = 0; i < Level.pick(1, 4); i++, cell++) {
                 String prefix = "p" + cell + "_";
                 String properties = "timeZone=Europe/Berlin&dialect=" + (cell % 2 == 0 ? "sql" : "postgresql")
-                        + "&edition=" + (1 + cell / 4 % 2) + "&tablePrefix=" + prefix;
+                        + "&tablePrefix=" + prefix;
                 long seed = random.nextLong();
                 for (Installation each : List.of(released, current)) {
                     try (Connection admin = each.connect("admin", properties)) {

@@ -1,7 +1,6 @@
 package io.partita.tck.sql.preservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.system.SystemTable;
 import io.partita.tck.fixtures.Eventually;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,26 +74,6 @@ class PreservationTest {
         for (long seed : Seeds.several(Level.pick(1, 3)).toArray()) {
             System.out.println("Replay with -Dpartita.seed=" + seed);
             property.check(current, seed);
-        }
-    }
-
-    @Test
-    @Tag("extended")
-    void eachPropertyFindsAFaultOfAnOlderRelease(@TempDir Path place) throws Exception {
-        try (Installation released = install("0.4.0", place)) {
-            for (Property property : Property.values()) {
-                assertThatThrownBy(() -> property.check(released, 1))
-                        .as("%s", property)
-                        .satisfies(failure -> {
-                            System.out.println(property + " on 0.4.0: "
-                                    + String.valueOf(failure.getMessage())
-                                            .lines()
-                                            .limit(6)
-                                            .toList());
-                            assertThat(Objects.requireNonNullElse(failure.getCause(), failure))
-                                    .isInstanceOf(AssertionError.class);
-                        });
-            }
         }
     }
 

@@ -108,7 +108,7 @@ class RefusedRemovalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"driver", "server&edition=3"})
+    @ValueSource(strings = {"driver", "server"})
     void aDropChecksTheArchiveFirst(String execution, @TempDir Path directory) throws Exception {
         Path archive = directory.resolve("archive");
         try (ServingProcess server = new ServingProcess(

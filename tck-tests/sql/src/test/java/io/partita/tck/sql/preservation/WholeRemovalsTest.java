@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WholeRemovalsTest {
 
     private final DoctoredEndpoint server = new DoctoredEndpoint();
-    private final String url = "jdbc:partita://" + server.listen()
-            + "?edition=2&execution=driver&lockTimeout=0&writeLocks=true&silenceTimeout=60";
+    private final String url =
+            "jdbc:partita://" + server.listen() + "?execution=driver&lockTimeout=0&writeLocks=true&silenceTimeout=60";
 
     @AfterEach
     void close() throws Exception {

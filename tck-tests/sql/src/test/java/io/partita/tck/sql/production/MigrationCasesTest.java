@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("production")
 @Timeout(900)
 class MigrationCasesTest {
-    private static final String SETTINGS = "dialect=postgresql&edition=2";
+    private static final String SETTINGS = "dialect=postgresql";
     private static final String OTHER = "other: ";
 
     static Stream<Named<List<String>>> cases() throws IOException {
@@ -103,7 +103,7 @@ class MigrationCasesTest {
                 "ALTER TABLE t ADD nr INT DEFAULT nextval('s')",
                 "ALTER TABLE t ADD nr INT DEFAULT 0 + nextval('s')"
             })
-    void aRehearsalOfEdition1DrawsNoNumbers(String definition) throws SQLException {
+    void aDefinitionAfterWritesDrawsEachNumberOnce(String definition) throws SQLException {
         run(
                 List.of(
                         "CREATE SEQUENCE s; CREATE TABLE t (id INT PRIMARY KEY); BEGIN; INSERT INTO t VALUES (1), (2)",

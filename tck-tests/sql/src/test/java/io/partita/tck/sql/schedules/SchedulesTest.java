@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two and three connections have no outcome that PostgreSQL's isolation level of the same name forbids.
@@ -34,19 +35,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SchedulesTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", Level.pick(160, 400));
 
+/** One thread runs all connections, so a statement that would wait for a lock has to fail. */
+private static final String NO_WAITS = "?lockTimeout=0";
+
     private interface Connector {
         Connection connect() throws SQLException;
     }
 
-    @Test
-    void embedded() throws SQLException {
-        checkLevels(inMemory(), SCHEDULES);
+    @ParameterizedTest
+@ValueSource(booleans = {true, false})
+void embedded(boolean writeLocks) throws SQLException {
+checkLevels(inMemory(writeLocks), SCHEDULES);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"TEMPORARY_TABLE", "SPILL"})
     void afterAPrelude(Prelude prelude) throws SQLException {
-        String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + "?consistentReads=true";
+        String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + NO_WAITS;
         checkLevels(() -> prelude.connect(url), SCHEDULES / Level.pick(8, 1));
     }
 
@@ -92,16 +97,17 @@ class SchedulesTest {
     @Test
     void readCommittedIsNotSerializable() {
         assertThatThrownBy(() ->
-                        check(inMemory(), SCHEDULES, Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
+                        check(inMemory(false), SCHEDULES, Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
                 .hasMessageContaining("the schedule on");
     }
 
-    private static Connector inMemory() {
-        return at("jdbc:partita:mem:schedules-" + UUID.randomUUID());
+    private static Connector inMemory(boolean writeLocks) {
+String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + NO_WAITS + "&writeLocks=" + writeLocks;
+return () -> DriverManager.getConnection(url);
     }
 
     private static Connector at(String url) {
-        return () -> DriverManager.getConnection(url + "?consistentReads=true");
+        return () -> DriverManager.getConnection(url + NO_WAITS);
     }
 
     private static void checkLevels(Connector database, int schedules) throws SQLException {

@@ -45,7 +45,7 @@ class TwinSchedulesTest {
     void twoConnections(long seed) throws SQLException {
         boolean isRemote = seed % 4 == 0;
         Home home = isRemote ? new ServerHome() : new MemoryHome();
-        String url = home.open() + "?edition=2&dialect=postgresql&scanPolicy=allow&lockTimeout=0";
+        String url = home.open() + "?dialect=postgresql&scanPolicy=allow&lockTimeout=0";
         String hasty = "options=-c%20lock_timeout=5";
         try (Connection first = postgresql.connect(hasty);
                 Connection second = postgresql.connect(hasty);

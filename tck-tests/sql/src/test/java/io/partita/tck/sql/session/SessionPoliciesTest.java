@@ -370,12 +370,11 @@ class SessionPoliciesTest {
         change(all -> all.putPolicy("own", POLICY.replace("table/shared", "table/desks")));
         run(
                 owner,
-                "SET edition = 3",
                 "CREATE TABLE desks (nr INT PRIMARY KEY, sitter TEXT, spare INT)",
                 "CREATE VIEW sitters AS SELECT sitter FROM desks");
 
         try (Connection user = connect(anna, "server")) {
-            run(user, "SET edition = 3", "ALTER TABLE desks DROP COLUMN spare");
+            run(user, "ALTER TABLE desks DROP COLUMN spare");
             assertThat(List.of("ALTER TABLE desks DROP COLUMN sitter", "DROP TABLE desks"))
                     .map(definition -> answer(user, definition))
                     .allMatch(refusal -> refusal.startsWith("2BP01"));

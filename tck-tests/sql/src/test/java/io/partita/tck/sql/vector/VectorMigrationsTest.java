@@ -32,7 +32,7 @@ class VectorMigrationsTest {
 
     @Test
     void aDraftSearchesItsOwnRowsAndTheGraphFollowsItsCommit() throws Exception {
-        try (Client client = new Client("jdbc:partita:mem:?edition=3").script("BEGIN\n" + TABLE + INDEX)) {
+        try (Client client = new Client("jdbc:partita:mem:").script("BEGIN\n" + TABLE + INDEX)) {
             assertFinds(client, "1", "2");
             client.script(
                     "COMMIT\nBEGIN\nDROP INDEX near\nROLLBACK\nBEGIN\nALTER TABLE items ADD COLUMN n INT\nUPDATE items SET e = ARRAY[100 - id, 0]");
@@ -125,7 +125,7 @@ RESTORE TABLE old AS latest""".formatted(misfit))) {
 
     @Test
     void theSettingsOfPgvectorHaveADefaultOrAWarning() throws Exception {
-        try (Client client = new Client("jdbc:partita:mem:?edition=3")) {
+        try (Client client = new Client("jdbc:partita:mem:")) {
             assertThat(client.run("SHOW hnsw.ef_search")).containsExactly("40");
             for (String setting : List.of(
                     "hnsw.ef_search = 0", "hnsw.ef_search = abc", "hnsw.ef_serch = 10", "ivfflat.probes = 10")) {

@@ -4,14 +4,14 @@ import io.partita.tck.sql.golden.ServerHome;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
-/** The same in the sessions of a server, in the other dialect and edition. */
+/** The same in the sessions of a server, in the other dialect. */
 @Tag("extended")
 class VectorSqlInSessionsTest extends VectorSqlTest {
     private final ServerHome home = new ServerHome();
 
     @Override
     String database() {
-        return home.open() + "?execution=server&dialect=postgresql&edition=2&";
+        return home.open() + "?execution=server&dialect=postgresql&";
     }
 
     @AfterEach

@@ -13,43 +13,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Partita's own driver shows of a default, where PostgreSQL has no answer to compare. */
-class DefaultsByEditionTest {
+class ShownDefaultsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        1 | TEXT DEFAULT 'new' | 'new' | 01P60
-        2 | TEXT DEFAULT 'new' | 'new' | 01P60
-        2 | INT DEFAULT -1 | -1 |
-        3 | TEXT DEFAULT 'new' | 'new'::text |
-        3 | MAP DEFAULT {'a': [1, TRUE, NULL]} | '{"a": [1, true, null]}'::jsonb |
-        3 | STRING SET DEFAULT <<'a'>> | '["a"]'::jsonb |
-        3 | BINARY DEFAULT X'01' | '\\x01'::bytea |
+        INT DEFAULT -1 | '-1'::integer
+        TEXT DEFAULT 'new' | 'new'::text
+        MAP DEFAULT {'a': [1, TRUE, NULL]} | '{"a": [1, true, null]}'::jsonb
+        STRING SET DEFAULT <<'a'>> | '["a"]'::jsonb
+        BINARY DEFAULT X'01' | '\\x01'::bytea
         """)
-    void aMissingCastGivesAWarning(int edition, String declaration, String shown, String warning) throws SQLException {
-        try (Connection connection = connect(edition);
+    void aDefaultIsShownWithItsCast(String declaration, String shown) throws SQLException {
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE notes (id INT PARTITION KEY, state " + declaration + ")");
             ResultSet row = statement.executeQuery("SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef");
             row.next();
             assertThat(row.getString(1)).isEqualTo(shown);
             assertThat(row.next()).isFalse();
-            assertThat(
-                            statement.getWarnings() == null
-                                    ? null
-                                    : statement.getWarnings().getSQLState())
-                    .isEqualTo(warning);
+            assertThat((Throwable) statement.getWarnings()).isNull();
         }
     }
 
     @Test
     void theDriverRefusesAStyleThatItWouldIgnore() throws SQLException {
-        try (Connection connection = connect(3);
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             assertThatThrownBy(() -> statement.execute("SET intervalstyle = iso_8601"))
                     .hasMessageContaining("only on PostgreSQL's port");
         }
     }
 
-    private static Connection connect(int edition) throws SQLException {
-        return DriverManager.getConnection("jdbc:partita:mem:?dialect=postgresql&edition=" + edition);
+    private static Connection connect() throws SQLException {
+        return DriverManager.getConnection("jdbc:partita:mem:?dialect=postgresql");
     }
 }
