@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /** Statements that are as long, deep or wide as the parser allows. In their patterns, # is a number and @ is what they build on. */
 final class ExtremeStatements {
     static final List<String> SCHEMA = List.of(
-            "CREATE TABLE tab (id INT PRIMARY KEY, a INT, s TEXT, at TIMESTAMP)",
+            "CREATE TABLE tab (id INT PRIMARY KEY, a INT, s TEXT, at TIMESTAMP) WITH (columns = 'open')",
             "CREATE INDEX by_a ON tab (a, s)",
             "INSERT INTO tab VALUES (1, 1, 'x', '2024-01-01'), (2, 2, 'y', '2024-01-02'), (3, 3, 'z', NULL)");
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GateTest {
     private static final String DONE = "{}";
     private static final String ALWAYS = " WITH (constraints = 'always')";
-private static final String ONLY_SQL = " WITH (constraints = 'sql')";
+    private static final String ONLY_SQL = " WITH (constraints = 'sql')";
 
     private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
     private final PartitaServer server = Clients.serve(store, Authentication.NONE);
@@ -169,7 +169,8 @@ private static final String ONLY_SQL = " WITH (constraints = 'sql')";
     @CsvSource({"SELECT 1, false", "SELECT 1, true", "CHECK TABLE users, false", "CHECK TABLE users, true"})
     void aDuplicateIsStoredAndInheritsTheGuard(String meanwhile, boolean isOrdered) {
         clients.run(
-                "CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)" + ONLY_SQL, "ALTER INDEX users_mail_key SET (ordered = " + isOrdered + ")");
+                "CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)" + ONLY_SQL,
+                "ALTER INDEX users_mail_key SET (ordered = " + isOrdered + ")");
         IntStream.rangeClosed(1, 4)
                 .forEach(id ->
                         assertThat(clients.put("users", "id=" + id + " mail=a")).isEqualTo(DONE));

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class UniqueIndexTest {
     private static final String TAKEN = "!23505";
-private static final String ONLY_SQL = " WITH (constraints = 'sql')";
+    private static final String ONLY_SQL = " WITH (constraints = 'sql')";
     private static final String USERS =
             "CREATE TABLE users (id INT PRIMARY KEY, m INT, n INT, CONSTRAINT by_m UNIQUE (m))";
 
@@ -185,7 +185,8 @@ private static final String ONLY_SQL = " WITH (constraints = 'sql')";
         clients.run(
                 USERS + " WITH (constraints = 'always')",
                 "INSERT INTO users VALUES (1, 1, 1)",
-                "BEGIN", "INSERT INTO users VALUES (2, 2, 2)");
+                "BEGIN",
+                "INSERT INTO users VALUES (2, 2, 2)");
         clients.put("users", "id=3 m=2");
         assertThat(clients.send(
                         "UpdateTable",
@@ -229,7 +230,7 @@ private static final String ONLY_SQL = " WITH (constraints = 'sql')";
     @Test
     void aSharedValueIsFreeWhenATransactionHasDeletedItsLastRow() {
         clients.run(USERS + ONLY_SQL);
-IntStream.rangeClosed(1, 110).forEach(id -> clients.put("users", "id=" + id + " m=5"));
+        IntStream.rangeClosed(1, 110).forEach(id -> clients.put("users", "id=" + id + " m=5"));
         clients.run("BEGIN");
         for (String rows : List.of("id < 105", "id = 107", "id < 110", "id = 110")) {
             assertThat(clients.sql("INSERT INTO users VALUES (0, 5, 0)")).startsWith(TAKEN);

@@ -151,7 +151,7 @@ class UniqueLookupTest {
     @Test
     void duplicatesOfTheProtocolAreFound() {
         clients.run(USERS + " WITH (unique_indexes = false, constraints = 'sql')", ROWS);
-clients.put("users", "id=201 m=1007");
+        clients.put("users", "id=201 m=1007");
         clients.put("users", "id=202 m=1007");
         assertThat(lookUp(clients, SEVENTH + " ORDER BY id")).isEqualTo("7 201 202");
         clients.delete("users", 7);

@@ -181,7 +181,7 @@ class BesideDraftsTest {
     @Test
     void aSmallWriteFailsTheWholeCommitWithItsOwnError() throws SQLException {
         run(one, "BEGIN; ALTER TABLE u RENAME TO v; INSERT INTO t VALUES (4, 40)");
-        run(connect("writeLocks=false"), "INSERT INTO t VALUES (4, 41)");
+        run(connect("dialect=sql&writeLocks=false"), "INSERT INTO t VALUES (4, 41)");
         assertThat(outcome(one, "COMMIT")).isEqualTo("23505");
         assertThat(run(hasty, "SELECT COUNT(*) FROM u")).isEqualTo("0");
     }
@@ -201,8 +201,8 @@ class BesideDraftsTest {
     @ValueSource(booleans = {false, true})
     void aTransactionWithoutLocksCannotDeleteTheParentOfALoad(boolean isLoadCommitted) throws SQLException {
         Client other = connect("dialect=partiql");
-other.statement().getConnection().setAutoCommit(false);
-run(other, "DELETE FROM t WHERE id = 1");
+        other.statement().getConnection().setAutoCommit(false);
+        run(other, "DELETE FROM t WHERE id = 1");
         run(one, "BEGIN; " + LOAD + (isLoadCommitted ? "; COMMIT" : ""));
         assertThatThrownBy(other.statement().getConnection()::commit).hasFieldOrPropertyWithValue("SQLState", "40001");
     }
@@ -228,9 +228,9 @@ run(other, "DELETE FROM t WHERE id = 1");
     @Test
     void aWriteWithAutoCommitWaitsForALockedTable() throws Exception {
         run(one, "BEGIN; LOCK TABLE u; CREATE TABLE c AS SELECT * FROM u");
-        assertThat(outcome(connect("lockTimeout=0"), "INSERT INTO u (id) VALUES (1)"))
+        assertThat(outcome(connect("dialect=sql&lockTimeout=0"), "INSERT INTO u (id) VALUES (1)"))
                 .isEqualTo("55P03");
-        Client other = connect("lockTimeout=90");
+        Client other = connect("dialect=sql&lockTimeout=90");
         Future<String> insert = threads.submit(() -> run(other, "INSERT INTO u (id) VALUES (2)"));
         Eventually.holds(() -> assertThat(isOtherWaiting(hasty)).isTrue());
         run(one, "DROP TABLE u; ALTER TABLE c RENAME TO u; COMMIT");
@@ -334,7 +334,7 @@ run(other, "DELETE FROM t WHERE id = 1");
                 one,
                 "BEGIN; INSERT INTO u SELECT i, REPEAT('x', 9000) FROM generate_series(1, 300) g (i); SAVEPOINT s; DELETE FROM u WHERE id > 9");
         run(one, "ROLLBACK TO s; UPDATE u SET pad = pad || 'y'; COMMIT; BEGIN; UPDATE u SET pad = pad || 'z'");
-        run(connect("writeLocks=false"), "UPDATE u SET pad = 'other' WHERE id = 300");
+        run(connect("dialect=sql&writeLocks=false"), "UPDATE u SET pad = 'other' WHERE id = 300");
         assertThat(outcome(one, "COMMIT")).isEqualTo("40001");
         assertThat(run(one, "SELECT COUNT(*) FROM u WHERE pad LIKE '%xy'")).isEqualTo("299");
     }

@@ -89,7 +89,7 @@ class DependenciesTest {
             """)
     void aDefinitionRespectsNamesAndDependents(String script, String expected) throws SQLException {
         assertThat(outcome(one, "BEGIN; " + script)).isEqualTo(expected);
-        }
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OnlineChangesTest {
 
     private static final String UNIQUE = "CREATE UNIQUE INDEX CONCURRENTLY by_code ON orders (code)";
-private static final String OPEN = "ALTER TABLE orders SET (columns = 'open')";
+    private static final String OPEN = "ALTER TABLE orders SET (columns = 'open')";
 
     private final String url = "jdbc:partita:mem:online-" + UUID.randomUUID() + "?throttleTimeout=0";
     private final Client owner = new Client(url);
@@ -103,7 +103,7 @@ private static final String OPEN = "ALTER TABLE orders SET (columns = 'open')";
 
     @Test
     void aRenamedColumnKeepsItsIndexViewsAndChildren() throws SQLException {
-owner.run(OPEN);
+        owner.run(OPEN);
         owner.script(
                 "CREATE VIEW mails AS SELECT id, mail FROM orders\nCREATE TABLE letters (id INT PRIMARY KEY, mail TEXT REFERENCES orders (mail))");
         assertThat(change("ALTER TABLE orders RENAME mail TO email", () -> {
@@ -170,7 +170,7 @@ owner.run(OPEN);
 
     @Test
     void aStreamKeepsTheNamesOfItsKey() throws SQLException {
-owner.run(OPEN);
+        owner.run(OPEN);
         owner.run("ALTER TABLE orders SET (stream = 'new_image')");
         assertThatThrownBy(() -> owner.run("ALTER TABLE orders RENAME id TO num"))
                 .hasMessageContaining("a stream");
@@ -187,7 +187,7 @@ owner.run(OPEN);
 
     @Test
     void aNameThatRowsHaveAlreadyIsMergedAsInASmallTable() throws SQLException {
-owner.run(OPEN);
+        owner.run(OPEN);
         other.run("UPDATE orders SET label = 'own' WHERE id = 700");
         assertThat(state(() -> owner.run("ALTER TABLE orders RENAME code TO label")))
                 .isEqualTo("42710");
@@ -264,14 +264,17 @@ owner.run(OPEN);
         assertThat(owner.run("SELECT code FROM orders WHERE id = 1 OR note = 'new' ORDER BY id"))
                 .containsExactly("kept", "C2");
         owner.run(OPEN);
-// No definition waits for a transaction of this dialect.
-try (Client lockless = new Client(url + "&dialect=partiql")) {
-Connection connection = lockless.statement().getConnection();
-connection.setAutoCommit(false);
-for (String change : List.of("ADD weight INT", "ALTER buyer TYPE INT USING buyer * 100", "ADD paid INT DEFAULT 0")) {
-lockless.run("INSERT INTO orders VALUE {'id': 0, 'buyer': 1, 'weight': 1}");
-owner.run("ALTER TABLE orders " + change);
-assertThat(state(connection::commit)).as(change).isEqualTo("40001"); } }
+        // No definition waits for a transaction of this dialect.
+        try (Client lockless = new Client(url + "&dialect=partiql")) {
+            Connection connection = lockless.statement().getConnection();
+            connection.setAutoCommit(false);
+            for (String change :
+                    List.of("ADD weight INT", "ALTER buyer TYPE INT USING buyer * 100", "ADD paid INT DEFAULT 0")) {
+                lockless.run("INSERT INTO orders VALUE {'id': 0, 'buyer': 1, 'weight': 1}");
+                owner.run("ALTER TABLE orders " + change);
+                assertThat(state(connection::commit)).as(change).isEqualTo("40001");
+            }
+        }
     }
 
     @Test

@@ -16,6 +16,9 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Runs {@code programs.txt} on a release and on this build, under narrow policies. A statement that succeeds there gives the same answer here. */
 record KeptPrograms(Installation released, Installation current) {
+    /** Release 0.6.0 has today's meaning only with this property, and programs that name it keep working. */
+    private static final String SAME_MEANING = "edition=3";
+
     private static final String OWN = "*orders *orders/* *lines *lines/* *events *events/*";
     private static final String LISTS = Installation.statement("Allow", "ListTables", "*") + ",";
     private static final String ALL = Installation.statement("Allow", "*", "*") + ",";
@@ -43,8 +46,8 @@ record KeptPrograms(Installation released, Installation current) {
                 .toList()) {
             for (int i = 0; i < Level.pick(1, 4); i++, cell++) {
                 String prefix = "p" + cell + "_";
-                String properties = "timeZone=Europe/Berlin&dialect=" + (cell % 2 == 0 ? "sql" : "postgresql")
-                        + "&tablePrefix=" + prefix;
+                String properties = SAME_MEANING + "&timeZone=Europe/Berlin&dialect="
+                        + (cell % 2 == 0 ? "sql" : "postgresql") + "&tablePrefix=" + prefix;
                 long seed = random.nextLong();
                 for (Installation each : List.of(released, current)) {
                     try (Connection admin = each.connect("admin", properties)) {
@@ -69,7 +72,7 @@ record KeptPrograms(Installation released, Installation current) {
         // These take a good part of the server's heap.
         compare(
                 "admin",
-                "tablePrefix=large_",
+                SAME_MEANING + "&tablePrefix=large_",
                 List.of(
                         "CREATE TABLE texts (id INT PRIMARY KEY, body TEXT)",
                         "BEGIN; INSERT INTO texts SELECT n, REPEAT('x', 20000) || n FROM generate_series(1, 1000) g (n); COMMIT",

@@ -48,8 +48,9 @@ final class UnnamedValues {
             }
             original = ApplicationItems.stored(partita.sdk(), prefix + "log");
             throughFiles(sql);
+            // In the other dialect, the copy is a SQL table without a key.
+            keeps(sql, "made", "CREATE TABLE made AS SELECT * FROM log");
             for (Connection connection : List.of(sql, postgresql)) {
-                keeps(connection, "made", "DROP TABLE IF EXISTS made", "CREATE TABLE made AS SELECT * FROM log");
                 keeps(connection, "twin", "TRUNCATE twin", "INSERT INTO twin SELECT * FROM log");
                 keeps(connection, "log", "UPSERT INTO log SELECT VALUE t FROM twin t");
                 keeps(

@@ -3,6 +3,8 @@ package io.partita.tck.sql.schedules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
@@ -35,17 +37,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchedulesTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", Level.pick(160, 400));
 
-/** One thread runs all connections, so a statement that would wait for a lock has to fail. */
-private static final String NO_WAITS = "?lockTimeout=0";
+    /** One thread runs all connections, so a statement that would wait for a lock has to fail. */
+    private static final String NO_WAITS = "?lockTimeout=0";
 
     private interface Connector {
         Connection connect() throws SQLException;
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {true, false})
-void embedded(boolean writeLocks) throws SQLException {
-checkLevels(inMemory(writeLocks), SCHEDULES);
+    @ValueSource(booleans = {true, false})
+    void embedded(boolean writeLocks) throws SQLException {
+        checkLevels(inMemory(writeLocks), SCHEDULES);
     }
 
     @ParameterizedTest
@@ -96,14 +98,14 @@ checkLevels(inMemory(writeLocks), SCHEDULES);
     /** So the schedules contain what the stronger level has to prevent. */
     @Test
     void readCommittedIsNotSerializable() {
-        assertThatThrownBy(() ->
-                        check(inMemory(false), SCHEDULES, Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
+        assertThatThrownBy(() -> check(
+                        inMemory(false), SCHEDULES, Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
                 .hasMessageContaining("the schedule on");
     }
 
     private static Connector inMemory(boolean writeLocks) {
-String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + NO_WAITS + "&writeLocks=" + writeLocks;
-return () -> DriverManager.getConnection(url);
+        String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + NO_WAITS + "&writeLocks=" + writeLocks;
+        return () -> DriverManager.getConnection(url);
     }
 
     private static Connector at(String url) {
@@ -116,7 +118,8 @@ return () -> DriverManager.getConnection(url);
         checkSkippedInsert(database);
     }
 
-    /** Each transaction deletes the row for which the other has skipped an insert. Random schedules seldom have this write skew. */
+    /** Each transaction deletes the row for which the other has skipped an insert. Random schedules seldom have this write skew.
+     * With locks of writes, the first delete has to wait. */
     private static void checkSkippedInsert(Connector database) throws SQLException {
         try (Connection first = database.connect();
                 Connection second = database.connect()) {
@@ -128,6 +131,12 @@ return () -> DriverManager.getConnection(url);
             }
             assertThat(RowStatement.insert(0, 2).run(first)).containsExactly(0);
             assertThat(RowStatement.insert(1, 2).run(second)).containsExactly(0);
+            if (Boolean.parseBoolean(
+                    first.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.WRITE_LOCKS))) {
+                assertThatThrownBy(() -> RowStatement.delete(1).run(first))
+                        .hasFieldOrPropertyWithValue("SQLState", "55P03");
+                return;
+            }
             RowStatement.delete(1).run(first);
             RowStatement.delete(0).run(second);
             first.commit();

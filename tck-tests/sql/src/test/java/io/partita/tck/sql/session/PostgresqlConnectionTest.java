@@ -3,6 +3,8 @@ package io.partita.tck.sql.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.tck.sql.golden.Home;
 import io.partita.tck.sql.golden.ServerHome;
 import java.sql.Connection;
@@ -133,7 +135,7 @@ class PostgresqlConnectionTest {
     }
 
     @Test
-    void aViewIsStoredAsNoQueryThatAnOlderDriverCouldRead() throws SQLException {
+    void aViewIsStoredAsNoQueryOfAnotherDialect() throws SQLException {
         statement.execute("CREATE VIEW halves AS SELECT 7 / 2 AS half");
         statement.execute("ALTER VIEW halves RENAME TO parts");
         String stored = rows(statement.executeQuery("SELECT * FROM partita_views"), "query")
@@ -155,7 +157,7 @@ class PostgresqlConnectionTest {
 
     @Test
     void unquotedNamesOfAnotherDialectAreFoundInLowerCase() throws SQLException {
-        try (Connection other = DriverManager.getConnection(url);
+        try (Connection other = DriverManager.getConnection(url + "?dialect=sql");
                 Statement plain = other.createStatement()) {
             plain.execute("CREATE TABLE ACT_ONE (id INT PRIMARY KEY)");
             plain.execute("CREATE TABLE \"ACT_TWO\" (id INT PRIMARY KEY)");
@@ -234,9 +236,10 @@ class PostgresqlConnectionTest {
 
     @Test
     void aFailedCommitLeavesTheNextTransactionAlone() throws SQLException {
+        connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.WRITE_LOCKS, "false");
         connection.setAutoCommit(false);
         insert(1);
-        try (Connection other = DriverManager.getConnection(url);
+        try (Connection other = DriverManager.getConnection(url + "?dialect=sql");
                 Statement plain = other.createStatement()) {
             plain.execute("INSERT INTO notes (id) VALUES (1)");
         }

@@ -128,7 +128,7 @@ class PostgresqlTypesTest {
                 "CREATE TABLE visits (d DATE, s TIMESTAMP, n INT, z TIMESTAMPTZ, r REAL, c CHAR(2), u UUID, PRIMARY KEY (d, s));"
                         + "CREATE INDEX ON visits (z); CREATE INDEX ON visits (r); CREATE INDEX ON visits (c); CREATE INDEX ON visits (u);"
                         + "CREATE INDEX late ON visits (n) WHERE s > '2024-01-01'");
-        try (Connection sql = DriverManager.getConnection(url + "?consistentReads=true")) {
+        try (Connection sql = DriverManager.getConnection(url + "?dialect=sql")) {
             assertThat(plan(connection, query)).isEqualTo(plan(sql, query));
         }
     }

@@ -444,8 +444,10 @@ class SessionsTest {
         assertThat(run(connect("auto&cache=true", relay.port()), BALANCES)).isEqualTo("10 20");
         relay.passesUpgrades = false;
         for (int port : List.of(relay.port(), full, serve(0).address().getPort())) {
-            assertThat(run(connect("auto", port), "BEGIN", "DELETE FROM accounts WHERE id = 1", BALANCES))
+            Connection plain = connect("auto", port);
+            assertThat(run(plain, "BEGIN", "DELETE FROM accounts WHERE id = 1", BALANCES))
                     .isEqualTo("20");
+            run(plain, "ROLLBACK");
             assertThat(stateOf(() -> connect("server", port))).isEqualTo("08001");
         }
         assertThat(relay.requests).hasValue(0);

@@ -34,7 +34,7 @@ class UnroundedValuesTest {
 
     UnroundedValuesTest(boolean hasIndexes) throws SQLException {
         connection = DriverManager.getConnection(url + "&dialect=postgresql");
-        try (Connection exact = DriverManager.getConnection(url)) {
+        try (Connection exact = DriverManager.getConnection(url + "&dialect=sql")) {
             run(
                     exact,
                     "CREATE TABLE probes (id INT PRIMARY KEY, s TIMESTAMP, z TIMESTAMPTZ, t TIME, r REAL, d DOUBLE PRECISION, c CHAR(3))");
@@ -110,14 +110,14 @@ class UnroundedValuesTest {
         "ticks WHERE s, 2024-05-17 10:00"
     })
     void anOrdinaryParameterCostsNoMoreThanInTheDialectSql(String column, String value) throws SQLException {
-        try (Connection sql = DriverManager.getConnection(url + "&consistentReads=true")) {
+        try (Connection sql = DriverManager.getConnection(url + "&dialect=sql")) {
             assertThat(cost(connection, column, value)).isEqualTo(cost(sql, column, value));
         }
     }
 
     @Test
     void twoParametersForOneTimeLookUpAllItsSpellings() throws SQLException {
-        try (Connection sql = DriverManager.getConnection(url)) {
+        try (Connection sql = DriverManager.getConnection(url + "&dialect=sql")) {
             assertThat(run(
                             sql,
                             "EXPLAIN ANALYZE SELECT * FROM ticks WHERE s IN (?, ?)",
