@@ -85,6 +85,7 @@
     <bolt.version>1.6.12</bolt.version>
     <caffeine.version>3.3.1</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <grpc.version>1.73.0</grpc.version>
@@ -514,6 +515,11 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

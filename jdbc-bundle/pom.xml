@@ -257,7 +257,6 @@
                     <exclude>com/google/common/reflect/**</exclude>
                     <exclude>com/google/protobuf/compiler/**</exclude>
                     <exclude>com/google/thirdparty/**</exclude>
-                    <exclude>org/apache/commons/io/**</exclude>
                     <exclude>org/apache/hc/client5/http/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/nio/**</exclude>
@@ -270,6 +269,31 @@
                     <exclude>io/github/jbellis/jvector/graph/disk/**</exclude>
                     <exclude>io/github/jbellis/jvector/quantization/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>commons-io:commons-io</artifact>
+                  <includes>
+                    <!-- BOMInputStream loads only these, which ViewsFileIT checks. -->
+                    <include>org/apache/commons/io/ByteOrderMark*</include>
+                    <include>org/apache/commons/io/CloseableURLConnection*</include>
+                    <include>org/apache/commons/io/IOUtils*</include>
+                    <include>org/apache/commons/io/StandardLineSeparator*</include>
+                    <include>org/apache/commons/io/build/**</include>
+                    <include>org/apache/commons/io/file/DeleteOption*</include>
+                    <include>org/apache/commons/io/file/PathUtils*</include>
+                    <include>org/apache/commons/io/function/IOIntConsumer*</include>
+                    <include>org/apache/commons/io/function/IOSupplier*</include>
+                    <include>org/apache/commons/io/input/BOMInputStream*</include>
+                    <include>org/apache/commons/io/input/BoundedInputStream*</include>
+                    <include>org/apache/commons/io/input/CharSequenceReader*</include>
+                    <include>org/apache/commons/io/input/ProxyInputStream*</include>
+                    <include>org/apache/commons/io/output/*ByteArrayOutputStream*</include>
+                    <include>org/apache/commons/io/output/AppendableWriter*</include>
+                    <include>org/apache/commons/io/output/Null*</include>
+                    <include>org/apache/commons/io/output/QueueOutputStream*</include>
+                    <include>org/apache/commons/io/output/StringBuilderWriter*</include>
+                    <include>META-INF/NOTICE*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>org.agrona:agrona</artifact>

@@ -46,6 +46,10 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-engine-server</artifactId>
       <scope>test</scope>

@@ -1,5 +1,9 @@
 package io.partita.jdbc.open;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.planner.model.catalog.ViewScript;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -9,13 +13,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The file that the property {@code viewsFile} names. Its views are only parsed here, so a connection costs no request for them. */
@@ -54,17 +59,17 @@ public final class ViewsFile {
     }
 
     private String text() {
-        try (InputStream file = Files.newInputStream(Path.of(name))) {
+        try (InputStream stored = Files.newInputStream(Path.of(name))) {
+            BOMInputStream file = BOMInputStream.builder()
+                    .setInputStream(stored)
+                    .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE)
+                    .get();
+            Charset charset = Charset.forName(file.hasBOM() ? file.getBOMCharsetName() : "UTF-8");
             byte[] bytes = file.readNBytes(MOST_BYTES + 1);
             if (bytes.length > MOST_BYTES) {
                 throw refused("is larger than 1 MB", null);
             }
-            boolean isWide = bytes.length > 1 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-            String text = (isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException foreign) {
             throw refused("is not in UTF-8; save it in that encoding", foreign);
         } catch (NoSuchFileException missing) {

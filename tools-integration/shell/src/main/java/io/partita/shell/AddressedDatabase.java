@@ -3,7 +3,6 @@ package io.partita.shell;
 import io.partita.engine.api.CallerRights;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.shell.encoding.EncodedText;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.ItemText;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
@@ -15,6 +14,7 @@ import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
+import io.partita.shell.source.Sample;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.source.SourceRecord;
 import io.partita.shell.transfer.ConflictRule;
@@ -118,7 +118,7 @@ record AddressedDatabase(DatabaseAddress address, String dialect, boolean nestsC
         while (record != null
                 && items.size() < PREVIEW_RECORDS
                 && notes.size() < PREVIEW_FAILURES
-                && characters < Head.LENGTH) {
+                && characters < Sample.LENGTH) {
             if (record instanceof SourceRecord.Item item) {
                 items.add(item.attributes());
                 columns.addAll(item.attributes().keySet());

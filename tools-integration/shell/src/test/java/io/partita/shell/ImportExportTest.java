@@ -270,7 +270,7 @@ class ImportExportTest {
         Object[] create = {"--url", url, "--table", "things", "--create", "--key", "id"};
 
         assertThat(runWith(create, "import", foreign)).isEqualTo(1);
-        assertThat(errors.toString()).contains("line 2 is not UTF-8", "--encoding windows-1252 reads \"c1,Müller\"");
+        assertThat(errors.toString()).contains("line 2 is not UTF-8", "--encoding windows-1252");
         assertThat(runWith(create, "import", write("k.csv", "name\nx\n"))).isEqualTo(1);
         assertThat(errors.toString()).contains("the file has no column \"id\"");
         assertThat(runWith(create, "import", write("k.jsonl", "{\"name\":\"x\"}\n")))

@@ -17,9 +17,9 @@ public final class DeclaredEncoding {
     private DeclaredEncoding() {}
 
     /** The encoding that a script declares, or null for UTF-8. */
-    static @Nullable Charset of(Head head) {
-        Matcher setting = SETTING.matcher(new String(
-                head.bytes(), 0, Math.min(head.bytes().length, PREAMBLE_BYTES), StandardCharsets.ISO_8859_1));
+    static @Nullable Charset of(byte[] beginning) {
+        Matcher setting = SETTING.matcher(
+                new String(beginning, 0, Math.min(beginning.length, PREAMBLE_BYTES), StandardCharsets.ISO_8859_1));
         return setting.find() && !setting.group(1).equalsIgnoreCase("SQL_ASCII")
                 ? Charset.forName(setting.group(1).replaceFirst("(?i)WIN", "windows-"))
                 : null;

@@ -1,19 +1,53 @@
 package io.partita.shell.encoding;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
+import java.util.Objects;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text of a file or pipe as UTF-8 without a byte order mark. The mark says what the encoding is, else the caller does;
- * without either it has to be UTF-8.
+ * The text of a file or pipe. A byte order mark says what its encoding is, else the caller does; without either it is UTF-8.
+ *
+ * <p>Bytes that the encoding lacks make one read fail with an {@link UnreadableFileException}, and the next read goes on
+ * behind them. {@code InputStreamReader} would drop the characters before them, and could neither name their line nor go on.
  */
-public final class EncodedText {
-    private EncodedText() {}
+public final class EncodedText extends Reader {
+    private static final int BUFFER = 1 << 13;
+
+    private final InputStream content;
+    private final CharsetDecoder decoder;
+    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER).flip();
+    private final CharBuffer text = CharBuffer.allocate(BUFFER).flip();
+    private boolean isAtEnd;
+    private long line = 1;
+    private char last;
+
+    /** @param declared the encoding of text without a byte order mark; null for UTF-8 */
+    public EncodedText(InputStream content, @Nullable Charset declared) throws IOException {
+        BOMInputStream marked = BOMInputStream.builder()
+                .setInputStream(content)
+                .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+                .get();
+        Charset charset = marked.hasBOM()
+                ? Charset.forName(marked.getBOMCharsetName())
+                : Objects.requireNonNullElse(declared, StandardCharsets.UTF_8);
+        this.content = marked;
+        this.decoder = charset.newDecoder();
+    }
 
     /**
      * An encoding by its name, as people write it.
@@ -23,88 +57,49 @@ public final class EncodedText {
     public static Charset named(String name) {
         try {
             return Charset.forName(name);
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
+        } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
                     "there is no encoding \"" + name + "\"; try windows-1252, UTF-16LE, Shift_JIS or GB18030", unknown);
         }
     }
 
-    /**
-     * The text, refused if its beginning is not in the encoding.
-     *
-     * @param declared for text without a mark; null for UTF-8
-     */
-    public static InputStream strict(Head head, @Nullable Charset declared) throws IOException {
-        InputStream text = marked(head, declared);
-        if (text != null) {
-            return text;
+    @Override
+    public int read(char[] target, int offset, int length) throws IOException {
+        if (length > 0 && !decode()) {
+            return -1;
         }
-        Utf8Fault fault = Utf8Check.firstFault(head.bytes(), head.isAll());
-        if (fault != null && Utf8Check.isMostlyGood(head.bytes())) {
-            throw new UnreadableFileException("line " + fault.line()
-                    + " has a broken character; the rest of the file is UTF-8, so repair that line");
+        int count = Math.min(length, text.remaining());
+        text.get(target, offset, count);
+        for (int i = offset; i < offset + count; i++) {
+            line += target[i] == '\r' || (target[i] == '\n' && last != '\r') ? 1 : 0;
+            last = target[i];
         }
-        refuse(fault);
-        return head.content();
+        return count;
     }
 
-    /**
-     * The text; where it is UTF-8 with a few broken characters, these are left to the reader, who knows their record.
-     *
-     * @param declared for text without a mark; null for UTF-8
-     */
-    public static InputStream lenient(Head head, @Nullable Charset declared) throws IOException {
-        InputStream text = marked(head, declared);
-        if (text != null) {
-            return text;
+    /** Waits until there are characters to read; false at the end. */
+    private boolean decode() throws IOException {
+        while (!text.hasRemaining()) {
+            CoderResult result = decoder.decode(bytes, text.clear(), isAtEnd);
+            if (text.flip().hasRemaining()) {
+                break;
+            } else if (result.isError()) {
+                bytes.position(bytes.position() + result.length());
+                throw new UnreadableFileException("line " + line + " is not " + decoder.charset()
+                        + " text; repair that line, or name the encoding of the file, such as --encoding windows-1252");
+            } else if (isAtEnd) {
+                return false;
+            }
+            int kept = bytes.compact().position();
+            int read = content.read(bytes.array(), kept, BUFFER - kept);
+            isAtEnd = read < 0;
+            bytes.position(kept + Math.max(0, read)).flip();
         }
-        Utf8Fault fault = Utf8Check.firstFault(head.bytes(), head.isAll());
-        if (fault != null && !Utf8Check.isMostlyGood(head.bytes())) {
-            refuse(fault);
-        }
-        return head.content();
+        return true;
     }
 
-    private static void refuse(@Nullable Utf8Fault fault) throws UnreadableFileException {
-        if (fault != null) {
-            throw fault.refusal();
-        }
-    }
-
-    /** The text if a mark or the caller says what its encoding is, else null. */
-    private static @Nullable InputStream marked(Head head, @Nullable Charset declared) throws IOException {
-        BinaryKind.refuse(head);
-        if (head.startsWith(0xEF, 0xBB, 0xBF)) {
-            return after(3, head);
-        } else if (head.startsWith(0xFF, 0xFE, 0, 0)) {
-            return new Transcoded(after(4, head), Charset.forName("UTF-32LE"));
-        } else if (head.startsWith(0xFF, 0xFE)) {
-            return new Transcoded(after(2, head), StandardCharsets.UTF_16LE);
-        } else if (head.startsWith(0xFE, 0xFF)) {
-            return new Transcoded(after(2, head), StandardCharsets.UTF_16BE);
-        } else if (declared != null && !declared.equals(StandardCharsets.UTF_8)) {
-            return new Transcoded(head.content(), declared);
-        }
-        refuseUnmarkedUtf16(head.bytes());
-        return null;
-    }
-
-    private static InputStream after(int mark, Head head) throws IOException {
-        head.content().skipNBytes(mark);
-        return head.content();
-    }
-
-    /** Every other byte of Western text in UTF-16 is zero; in UTF-8 hardly any is. */
-    private static void refuseUnmarkedUtf16(byte[] text) throws UnreadableFileException {
-        int[] zeros = new int[2];
-        for (int i = 0; i < text.length; i++) {
-            zeros[i & 1] += text[i] == 0 ? 1 : 0;
-        }
-        if (zeros[0] + zeros[1] > text.length / 4) {
-            String name = zeros[1] > zeros[0] ? "UTF-16LE" : "UTF-16BE";
-            throw new UnreadableFileException(
-                    "this is not UTF-8 text; it looks like UTF-16 without a byte order mark: read it with --encoding "
-                            + name);
-        }
+    @Override
+    public void close() throws IOException {
+        content.close();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Text in and out of this process: UTF-8 whatever the locale says, recognised or refused where it is something else.
+ * Text in and out of this process: UTF-8 whatever the locale says, unless a byte order mark or the user names another encoding.
  *
  * <p>Start at {@link io.partita.shell.encoding.EncodedText}.
  */

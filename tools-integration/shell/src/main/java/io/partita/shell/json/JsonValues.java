@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonValues {
     /** An item has at most 400 KB. */
-    private static final int MAX_VALUE_BYTES = 4 << 20;
+    private static final int MAX_VALUE_CHARACTERS = 4 << 20;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             // A value of the data model lies at most 32 deep, and each level is two in DynamoDB JSON.
@@ -77,8 +77,8 @@ public final class JsonValues {
         }
     }
 
-    /** A parser for a stream of UTF-8 that holds any number of values. */
-    public static JsonParser parser(InputStream text) throws IOException {
+    /** A parser for a text that holds any number of values. */
+    public static JsonParser parser(Reader text) throws IOException {
         return FACTORY.createParser(text);
     }
 
@@ -89,7 +89,7 @@ public final class JsonValues {
      * @throws IOException if it is longer than an item can be
      */
     public static @Nullable Object next(JsonParser parser) throws IOException {
-        return value(parser, parser.currentTokenLocation().getByteOffset() + MAX_VALUE_BYTES);
+        return value(parser, parser.currentTokenLocation().getCharOffset() + MAX_VALUE_CHARACTERS);
     }
 
     private static @Nullable Object value(JsonParser parser, long end) throws IOException {
@@ -125,9 +125,9 @@ public final class JsonValues {
     }
 
     private static void requireBefore(long end, JsonParser parser) throws IOException {
-        if (end < Long.MAX_VALUE && parser.currentLocation().getByteOffset() > end) {
+        if (end < Long.MAX_VALUE && parser.currentLocation().getCharOffset() > end) {
             throw new IOException("line " + parser.currentLocation().getLineNr() + ": a value is longer than "
-                    + (MAX_VALUE_BYTES >> 20) + " MiB");
+                    + (MAX_VALUE_CHARACTERS >> 20) + " MiB");
         }
     }
 

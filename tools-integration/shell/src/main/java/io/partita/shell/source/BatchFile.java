@@ -1,13 +1,15 @@
 package io.partita.shell.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.JsonValues;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.Writer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,10 +29,10 @@ final class BatchFile {
      *
      * @throws IOException if the file has several tables, and none of that name
      */
-    static RecordSource open(Head text, JsonLayout layout, String table, JsonRecordMaker records) throws IOException {
-        if (text.isAll()) {
-            return items(
-                    text.content(), tables(new ByteArrayInputStream(text.bytes()), layout), layout, table, records);
+    static RecordSource open(Sample sample, JsonLayout layout, String table, JsonRecordMaker records)
+            throws IOException {
+        if (sample.isAll()) {
+            return items(sample.content(), tables(new StringReader(sample.text()), layout), layout, table, records);
         }
         FileChannel copy = FileChannel.open(
                 Files.createTempFile("partita-import", ".json"),
@@ -38,16 +40,18 @@ final class BatchFile {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
         try {
-            text.content().transferTo(Channels.newOutputStream(copy));
-            Set<String> tables = tables(Channels.newInputStream(copy.position(0)), layout);
-            return items(Channels.newInputStream(copy.position(0)), tables, layout, table, records);
+            Writer spool = Channels.newWriter(copy, UTF_8);
+            sample.content().transferTo(spool);
+            spool.flush();
+            Set<String> tables = tables(Channels.newReader(copy.position(0), UTF_8), layout);
+            return items(Channels.newReader(copy.position(0), UTF_8), tables, layout, table, records);
         } catch (IOException | RuntimeException e) {
             copy.close();
             throw e;
         }
     }
 
-    private static Set<String> tables(InputStream text, JsonLayout layout) throws IOException {
+    private static Set<String> tables(Reader text, JsonLayout layout) throws IOException {
         Set<String> tables = new LinkedHashSet<>();
         try (JsonParser parser = JsonValues.parser(text).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -71,7 +75,7 @@ final class BatchFile {
     }
 
     private static RecordSource items(
-            InputStream text, Set<String> tables, JsonLayout layout, String table, JsonRecordMaker records)
+            Reader text, Set<String> tables, JsonLayout layout, String table, JsonRecordMaker records)
             throws IOException {
         String chosen = tables.size() == 1 ? tables.iterator().next() : table;
         String several = "the file has items of several tables, " + String.join(" and ", tables);

@@ -1,7 +1,5 @@
 package io.partita.shell.source;
 
-import io.partita.shell.encoding.EncodedText;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.source.CsvColumn.CsvDialect;
 import io.partita.shell.source.TextLines.Line;
 import java.io.IOException;
@@ -36,8 +34,11 @@ public final class CsvRecords implements RecordSource {
      * @throws IOException if the file has no usable header, or cannot be understood without being told more
      */
     public CsvRecords(InputStream input, CsvOptions options) throws IOException {
-        Head head = Head.of(input);
-        this.reader = new CsvRecordReader(new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head)));
+        this(Sample.of(input, null), options);
+    }
+
+    CsvRecords(Sample beginning, CsvOptions options) throws IOException {
+        this.reader = new CsvRecordReader(new TextLines(beginning));
         char separator = layOut(options);
         CsvRecord header = options.header() ? header() : null;
         takeSample();
@@ -60,7 +61,7 @@ public final class CsvRecords implements RecordSource {
 
     /** Finds the separator, and passes over what stands above the header. */
     private char layOut(CsvOptions options) throws IOException {
-        List<Line> lines = reader.peek(Head.LENGTH);
+        List<Line> lines = reader.peek(Sample.LENGTH);
         Character named = CsvLayout.named(lines);
         if (named != null) {
             reader.skipLine();
@@ -96,7 +97,7 @@ public final class CsvRecords implements RecordSource {
 
     private void takeSample() throws IOException {
         long characters = 0;
-        while (characters < Head.LENGTH) {
+        while (characters < Sample.LENGTH) {
             CsvRecord record = reader.read();
             if (record == null) {
                 return;

@@ -1,11 +1,9 @@
 package io.partita.shell.source;
 
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.DynamoValues;
 import io.partita.shell.json.JsonItems;
 import io.partita.shell.print.JsonText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -15,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognises text files whose records the import cannot read, in order to name the format and the way out. */
 final class ForeignFormat {
+    /** Ends the refusal of a file that is no text. */
+    static final String BINARY_FILES =
+            ". Unpack an archive first, and save a workbook or another binary file as CSV UTF-8";
+
     private static final int MOST_LISTS = 5;
     private static final String TEMPLATE =
             "this is a CloudFormation template, which defines tables but has no items; define the table with CREATE TABLE";
@@ -26,9 +28,13 @@ final class ForeignFormat {
     private ForeignFormat() {}
 
     /** Refuses text that is neither JSON nor CSV. */
-    static void refuseText(Head head) throws IOException {
-        String text = new String(head.bytes(), StandardCharsets.UTF_8);
-        if (ION.matcher(text).lookingAt()) {
+    static void refuseText(Sample sample) throws IOException {
+        String text = sample.text();
+        if (text.lines().findFirst().orElse("").indexOf(0) >= 0) {
+            throw new IOException(
+                    "line 1 has the character NUL; name the encoding of the file, such as --encoding UTF-16LE"
+                            + BINARY_FILES);
+        } else if (ION.matcher(text).lookingAt()) {
             throw new IOException(
                     "this is Amazon Ion; import the folder that has it, as a file that ends in .ion or .ion.gz");
         } else if (YAML.matcher(text).lookingAt() && YAML_TEMPLATE.matcher(text).find()) {

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import io.partita.shell.encoding.Head;
+import io.partita.shell.encoding.UnreadableFileException;
 import io.partita.shell.json.JsonValues;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class JsonDocument implements RecordSource {
     private final JsonRecordMaker records;
     private boolean isBroken;
 
-    JsonDocument(InputStream text, JsonLayout layout, JsonRecordMaker records, List<String> notes) throws IOException {
+    JsonDocument(Reader text, JsonLayout layout, JsonRecordMaker records, List<String> notes) throws IOException {
         this.parser = JsonValues.parser(text);
         this.path = layout.path();
         this.members = layout.members();
@@ -40,14 +40,14 @@ final class JsonDocument implements RecordSource {
      *
      * @throws IOException with the line
      */
-    static void check(Head head, JsonLayout layout) throws IOException {
+    static void check(Sample sample, JsonLayout layout) throws IOException {
         try (JsonDocument document = new JsonDocument(
-                new ByteArrayInputStream(head.bytes()), layout, new JsonRecordMaker(List.of(), Map.of()), List.of())) {
+                new StringReader(sample.text()), layout, new JsonRecordMaker(List.of(), Map.of()), List.of())) {
             while (document.findItem()) {
                 JsonValues.next(document.parser);
             }
         } catch (JsonProcessingException e) {
-            if (!JsonOutline.isCut(e, head)) {
+            if (!JsonOutline.isCut(e, sample)) {
                 throw refusal(e);
             }
         }
@@ -76,6 +76,10 @@ final class JsonDocument implements RecordSource {
             isBroken = true;
             long line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
             return new SourceRecord.Malformed(line, JsonValues.reason(e) + "; the rest of the file was not read");
+        } catch (UnreadableFileException notText) {
+            isBroken = true;
+            return new SourceRecord.Malformed(
+                    parser.currentLocation().getLineNr(), TextLines.NOT_TEXT + "; the rest of the file was not read");
         }
     }
 

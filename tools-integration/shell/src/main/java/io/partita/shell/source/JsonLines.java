@@ -1,7 +1,5 @@
 package io.partita.shell.source;
 
-import io.partita.shell.encoding.EncodedText;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.JsonValues;
 import io.partita.shell.source.TextLines.Line;
 import java.io.IOException;
@@ -10,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Records of a file that holds one JSON object a line (UTF-8). Empty lines are skipped. */
+/** Records of a file that holds one JSON object a line. Empty lines are skipped. */
 public final class JsonLines implements RecordSource {
     private final TextLines lines;
     private final JsonRecordMaker records;
@@ -21,11 +19,11 @@ public final class JsonLines implements RecordSource {
      * @throws IOException if the file is no text
      */
     public JsonLines(InputStream input, List<String> columns) throws IOException {
-        this(Head.of(input), new JsonRecordMaker(columns, Map.of()), List.of());
+        this(Sample.of(input, null), new JsonRecordMaker(columns, Map.of()), List.of());
     }
 
-    JsonLines(Head head, JsonRecordMaker records, List<String> notes) throws IOException {
-        this.lines = new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head));
+    JsonLines(Sample sample, JsonRecordMaker records, List<String> notes) {
+        this.lines = new TextLines(sample);
         this.records = records;
         this.notes = List.copyOf(notes);
     }

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.JsonValues;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,11 +21,11 @@ import java.util.function.Consumer;
  * @param isBroken whether malformed JSON hides the rest of the beginning
  */
 record JsonOutline(List<Map<String, Object>> objects, boolean isLines, boolean isBroken) {
-    static JsonOutline of(Head head) throws IOException {
+    static JsonOutline of(Sample sample) throws IOException {
         List<Map<String, Object>> objects = new ArrayList<>();
         int firstLine = 0;
         int endLine = 0;
-        try (JsonParser parser = JsonValues.parser(new ByteArrayInputStream(head.bytes()))) {
+        try (JsonParser parser = JsonValues.parser(new StringReader(sample.text()))) {
             if (parser.nextToken() == JsonToken.START_ARRAY) {
                 return new JsonOutline(objects, false, false);
             }
@@ -43,14 +42,15 @@ record JsonOutline(List<Map<String, Object>> objects, boolean isLines, boolean i
             if (endLine == 0 && !objects.isEmpty() && e.getLocation() != null) {
                 endLine = e.getLocation().getLineNr();
             }
-            return new JsonOutline(objects, endLine <= firstLine, !isCut(e, head));
+            return new JsonOutline(objects, endLine <= firstLine, !isCut(e, sample));
         }
     }
 
-    /** Whether the parser failed only because the beginning ends, perhaps within a character or a word. */
-    static boolean isCut(JsonProcessingException e, Head head) {
-        boolean isAtEnd = e.getLocation() != null && e.getLocation().getByteOffset() >= head.bytes().length - 8L;
-        return !head.isAll() && (isAtEnd || e instanceof JsonEOFException);
+    /** Whether the parser failed only because the beginning ends, perhaps within a word. */
+    static boolean isCut(JsonProcessingException e, Sample sample) {
+        boolean isAtEnd = e.getLocation() != null
+                && e.getLocation().getCharOffset() >= sample.text().length() - 8L;
+        return !sample.isAll() && (isAtEnd || e instanceof JsonEOFException);
     }
 
     Map<String, Object> first() {

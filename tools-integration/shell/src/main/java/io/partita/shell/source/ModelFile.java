@@ -1,21 +1,21 @@
 package io.partita.shell.source;
 
-import io.partita.shell.encoding.Head;
 import io.partita.shell.json.DynamoValues;
 import io.partita.shell.json.JsonValues;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.StringWriter;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The sample items of one table in a model of NoSQL Workbench. A record's line is its position among them. */
 public final class ModelFile implements RecordSource {
 
-    private static final int MOST_BYTES = 32 << 20;
+    private static final int MOST_CHARACTERS = 32 << 20;
 
     private final Map<?, ?> table;
     private final Iterator<?> items;
@@ -38,15 +38,15 @@ public final class ModelFile implements RecordSource {
     }
 
     /** Opens the named table, or the model's only one. */
-    static ModelFile open(Head text, String name, JsonRecordMaker records) throws IOException {
-        byte[] bytes = text.content().readNBytes(MOST_BYTES + 1);
-        if (bytes.length > MOST_BYTES) {
+    static ModelFile open(Sample sample, String name, JsonRecordMaker records) throws IOException {
+        StringWriter text = new StringWriter();
+        if (IOUtils.copyLarge(sample.content(), text, 0, MOST_CHARACTERS + 1) > MOST_CHARACTERS) {
             throw new IOException(
                     "this model of NoSQL Workbench is larger than 32 MB; save its items as JSON lines first");
         }
         List<Map<?, ?>> tables;
         try {
-            tables = objects(member(JsonValues.parse(new String(bytes, StandardCharsets.UTF_8)), "DataModel"))
+            tables = objects(member(JsonValues.parse(text.toString()), "DataModel"))
                     .filter(table -> table.get("TableName") instanceof String)
                     .toList();
         } catch (IllegalArgumentException malformed) {

@@ -1,7 +1,5 @@
 package io.partita.shell.source;
 
-import io.partita.shell.encoding.EncodedText;
-import io.partita.shell.encoding.Head;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -30,40 +28,36 @@ public final class Records {
             CsvOptions csv,
             Destination destination)
             throws IOException {
-        Head text = Head.of(EncodedText.lenient(Head.of(content), encoding));
-        ForeignFormat.refuseText(text);
-        if ((form == null ? formOf(text, name) : form) == FileForm.CSV) {
-            return new CsvRecords(text.content(), csv);
+        Sample sample = Sample.of(content, encoding);
+        ForeignFormat.refuseText(sample);
+        if ((form == null ? formOf(sample, name) : form) == FileForm.CSV) {
+            return new CsvRecords(sample, csv);
         }
-        JsonOutline outline = JsonOutline.of(text);
+        JsonOutline outline = JsonOutline.of(sample);
         JsonLayout layout = JsonLayout.of(outline.first());
         JsonRecordMaker records = new JsonRecordMaker(csv.columns(), csv.types());
         if (ModelFile.isModel(outline.first())) {
-            return ModelFile.open(text, destination.table(), records);
+            return ModelFile.open(sample, destination.table(), records);
         } else if (layout.hasTables()) {
-            return BatchFile.open(text, layout, destination.table(), records);
+            return BatchFile.open(sample, layout, destination.table(), records);
         }
         boolean isBare = layout.equals(JsonLayout.NO_ENVELOPE);
         List<String> notes = isBare ? ForeignFormat.checkObjects(outline, destination.keys()) : List.of();
         if (isBare && outline.isLines()) {
-            return new JsonLines(text, records, notes);
+            return new JsonLines(sample, records, notes);
         }
-        JsonDocument.check(text, layout);
-        return new JsonDocument(text.content(), layout, records, notes);
+        JsonDocument.check(sample, layout);
+        return new JsonDocument(sample.content(), layout, records, notes);
     }
 
     /** JSON begins with a bracket; names of columns do so only in files that say that they are CSV. */
-    private static FileForm formOf(Head text, String name) {
+    private static FileForm formOf(Sample sample, String name) {
         String ending = SourceFile.uncompressedName(name).toLowerCase(Locale.ROOT);
         if (ending.endsWith(".csv") || ending.endsWith(".tsv")) {
             return FileForm.CSV;
         }
-        for (byte value : text.bytes()) {
-            if (value > ' ') {
-                return value == '{' || value == '[' ? FileForm.JSONL : formOf(ending);
-            }
-        }
-        return formOf(ending);
+        String beginning = sample.text().trim();
+        return beginning.startsWith("{") || beginning.startsWith("[") ? FileForm.JSONL : formOf(ending);
     }
 
     private static FileForm formOf(String ending) {

@@ -15,19 +15,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScriptTextTest {
+    /** Of ten bytes each, which is more than is checked of a pipe. */
+    private static final int LINES = 200_000;
+
     @TempDir
     private Path directory;
 
     @Test
     void refusesAScriptForWhatStandsAtItsEnd() throws IOException {
-        String long1 = "SELECT 1;\n".repeat(Head.LENGTH / 5);
+        String long1 = "SELECT 1;\n".repeat(LINES);
         Path script = Files.write(directory.resolve("long.sql"), (long1 + "-- Köln\n").getBytes(ISO_8859_1));
 
         assertThatThrownBy(() -> ScriptText.open(script, null))
                 .isInstanceOf(UnreadableFileException.class)
-                .hasMessageStartingWith("line " + (Head.LENGTH / 5 + 1) + " is not UTF-8");
+                .hasMessageStartingWith("line " + (LINES + 1) + " is not UTF-8");
         try (BufferedReader text = ScriptText.open(script, ISO_8859_1)) {
-            assertThat(text.lines().skip(Head.LENGTH / 5)).containsExactly("-- Köln");
+            assertThat(text.lines().skip(LINES)).containsExactly("-- Köln");
+        }
+    }
+
+    @Test
+    void aCharacterMayLieAcrossTheEndOfTheFirstMegabyte() throws IOException {
+        String comment = "-- " + "😀".repeat(300_000);
+
+        try (BufferedReader text = ScriptText.open(Files.writeString(directory.resolve("s.sql"), comment), null)) {
+            assertThat(text.lines()).containsExactly(comment);
         }
     }
 

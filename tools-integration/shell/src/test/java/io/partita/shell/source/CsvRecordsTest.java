@@ -1,11 +1,11 @@
 package io.partita.shell.source;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import de.siegmar.fastcsv.reader.CsvReader;
-import io.partita.shell.encoding.Head;
 import io.partita.shell.source.SourceRecord.Item;
 import io.partita.shell.source.SourceRecord.Malformed;
 import io.partita.tck.fixtures.Seeds;
@@ -83,7 +83,7 @@ class CsvRecordsTest {
 
     @Test
     void reportsAValueThatDoesNotFitItsColumn() throws IOException {
-        int count = Head.LENGTH / 2;
+        int count = Sample.LENGTH / 2;
         String numbers = "1\n".repeat(count);
         List<SourceRecord> records = read("n\n" + numbers + "many\n2\n");
 
@@ -131,17 +131,28 @@ class CsvRecordsTest {
     }
 
     @Test
-    void reportsLinesThatAreNotText() throws IOException {
-        byte[] bytes = "a\nök\nbad?\nok\n".getBytes(UTF_8);
-        bytes["a\nok\nbad ".length()] = (byte) 0xC3;
+    void refusesAFileWhoseBeginningIsNotText() {
+        byte[] bytes = "a\nök\n".getBytes(ISO_8859_1);
+
+        assertThatThrownBy(() -> new CsvRecords(new ByteArrayInputStream(bytes), CsvOptions.DEFAULT))
+                .hasMessageStartingWith("line 2 is not UTF-8 text")
+                .hasMessageContainingAll("--encoding", "workbook", "CSV UTF-8");
+    }
+
+    @Test
+    void reportsLaterLinesThatAreNotText() throws IOException {
+        String first = "x".repeat(Sample.LENGTH);
+        byte[] bytes = ("a\n" + first + "\nbadÃ\nok\nöfter möglich\nok\né").getBytes(ISO_8859_1);
+        String problem = "a character is broken; if the whole file has another encoding, add --encoding";
         try (CsvRecords source = new CsvRecords(new ByteArrayInputStream(bytes), CsvOptions.DEFAULT)) {
             assertThat(all(source))
                     .containsExactly(
-                            item(2, "a", "ök"),
-                            new Malformed(
-                                    3,
-                                    "not UTF-8 text at byte 4 of the line; if the whole file has another encoding, add --encoding"),
-                            item(4, "a", "ok"));
+                            item(2, "a", first),
+                            new Malformed(3, problem),
+                            item(4, "a", "ok"),
+                            new Malformed(5, problem),
+                            item(6, "a", "ok"),
+                            new Malformed(7, problem));
         }
     }
 
@@ -168,7 +179,7 @@ class CsvRecordsTest {
 
     private static List<List<String>> fields(String text) throws IOException {
         List<List<String>> records = new ArrayList<>();
-        TextLines lines = new TextLines(new ByteArrayInputStream(text.getBytes(UTF_8)));
+        TextLines lines = new TextLines(Sample.of(new ByteArrayInputStream(text.getBytes(UTF_8)), null));
         CsvRecordParser parser = new CsvRecordParser(',');
         for (TextLines.Line line = lines.next(); line != null; line = lines.next()) {
             if (parser.add(line.text())) {

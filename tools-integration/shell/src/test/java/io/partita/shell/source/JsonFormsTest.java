@@ -1,5 +1,7 @@
 package io.partita.shell.source;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -94,9 +96,31 @@ class JsonFormsTest {
         assertThat(((Item) records.get(49_999)).attributes()).containsEntry("id", "köln-49999");
     }
 
+    @Test
+    void aListEndsAtALaterLineThatIsNotText() throws IOException {
+        String list = "[\n{\"id\":\"" + "x".repeat(Sample.LENGTH) + "\"},\n{\"id\":\"b\"},\n{\"id\":\"köln\"}]";
+
+        assertThat(all(open(list.getBytes(ISO_8859_1))))
+                .hasSize(3)
+                .last()
+                .isEqualTo(new SourceRecord.Malformed(4, TextLines.NOT_TEXT + "; the rest of the file was not read"));
+    }
+
+    @Test
+    void utf16NeedsItsMark() throws IOException {
+        String list = form("[$A,\n $B]");
+
+        assertThat(all(open(("\uFEFF" + list).getBytes(UTF_16LE)))).hasSize(2).allMatch(Item.class::isInstance);
+        assertThatThrownBy(() -> open(list.getBytes(UTF_16LE))).hasMessageContaining("--encoding UTF-16LE");
+    }
+
     private static RecordSource open(String text) throws IOException {
+        return open(text.getBytes(UTF_8));
+    }
+
+    private static RecordSource open(byte[] file) throws IOException {
         return Records.open(
-                new ByteArrayInputStream(text.getBytes(UTF_8)),
+                new ByteArrayInputStream(file),
                 "items.json",
                 null,
                 null,

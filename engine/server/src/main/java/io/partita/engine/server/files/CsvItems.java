@@ -1,5 +1,9 @@
 package io.partita.engine.server.files;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
@@ -9,14 +13,13 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.server.wire.NumberText;
-import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -24,21 +27,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** CSV: the keys of the table and its indexes have their declared types, all else is a string, and an empty field is no attribute. */
 final class CsvItems implements ItemReader {
-    private static final int UTF_16_BIG = 0xFEFF;
-    private static final int UTF_16_LITTLE = 0xFFFE;
-
     private final Iterator<CsvRecord> records;
     private final Map<String, AttributeType> types;
     private List<String> header;
 
-    CsvItems(BufferedInputStream bytes, ItemFile.Form form) throws IOException {
-        int start = ItemFile.firstTwo(bytes);
-        Charset charset =
-                start == UTF_16_BIG || start == UTF_16_LITTLE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    CsvItems(InputStream file, ItemFile.Form form) throws IOException {
+        BOMInputStream bytes = BOMInputStream.builder()
+                .setInputStream(file)
+                .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE)
+                .get();
+        Charset charset = Charset.forName(bytes.hasBOM() ? bytes.getBOMCharsetName() : "UTF-8");
         Reader text = new InputStreamReader(bytes, charset.newDecoder());
 
         this.records = CsvReader.builder()

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A data file of an import. It unpacks the file, and bounds what one item may take. For one thread. */
@@ -20,7 +21,6 @@ public final class ItemFile implements ItemReader {
 
     private static final int GZIP = 0x1F8B;
     private static final int ZSTD = 0x28B5;
-    private static final int UTF_8_MARK = 0xEFBB;
 
     private final InputStream source;
     private final Form form;
@@ -67,19 +67,17 @@ public final class ItemFile implements ItemReader {
                 throw new IOException(
                         "The file is compressed; set InputCompressionType to " + (start == GZIP ? "GZIP" : "ZSTD"));
             }
-            if (start == UTF_8_MARK) {
-                text.skipNBytes(3);
-            }
             reader = switch (form.format()) {
                 case "CSV" -> new CsvItems(text, form);
-                case "ION" -> new IonItems(text);
+                case "ION" ->
+                    new IonItems(BOMInputStream.builder().setInputStream(text).get());
                 default -> new JsonLineItems(text);
             };
         }
         return reader.next();
     }
 
-    static int firstTwo(BufferedInputStream stream) throws IOException {
+    private static int firstTwo(BufferedInputStream stream) throws IOException {
         stream.mark(2);
         int start = stream.read() << Byte.SIZE | stream.read();
         stream.reset();

@@ -35,12 +35,16 @@ async function modelOf(file) {
   if (file.size > LARGEST_FILE) {
     throw new Error(`${file.name} is larger than 4 MB; a model has only sample items. Load data with partita import.`);
   }
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  let text;
-  try {
-    text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8", { fatal: true }).decode(bytes);
-  } catch (cause) {
-    throw new Error(`${file.name} is no text in UTF-8; save it in that encoding.`, { cause });
+  // Unlike file.text(), a FileReader follows a byte order mark. It puts U+FFFD for bytes that are no text.
+  const reader = new FileReader();
+  await new Promise((resolve, reject) => {
+    reader.onload = resolve;
+    reader.onerror = () => reject(reader.error);
+    reader.readAsText(file);
+  });
+  const text = String(reader.result);
+  if (text.includes("\uFFFD")) {
+    throw new Error(`${file.name} is no text in UTF-8, or has a broken character; save it in that encoding.`);
   }
   return /\.json$/i.test(file.name) || /^\s*[{[]/.test(text) ? readAmazonModel(text, file.name) : readScript(text, file.name);
 }
