@@ -35,7 +35,7 @@ record ConnectionDump(SessionConnection connection, PartitaStatement.ProgressLis
         connection.transactions().settings().setViews(List.of(), false);
         try {
             SqlCatalog catalog = connection.engine().catalog();
-            if (catalog.isOnCurrentEngine()) {
+            if (catalog.isOnEngine()) {
                 execute("START TRANSACTION READ ONLY");
             }
             return new DatabaseDump<>(catalog, connection.options(), this, script)

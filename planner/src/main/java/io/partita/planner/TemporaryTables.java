@@ -77,7 +77,7 @@ public final class TemporaryTables {
             if (options.transactions().hasAmazonLimits() || !isSwept()) {
                 throw new QueryException(
                         QueryErrorCode.NOT_SUPPORTED,
-                        "temporary tables need Partita's engine of release 0.5.0 without limits=amazon, because elsewhere a killed client would leave them behind; use WITH or a temporary view");
+                        "temporary tables need Partita's engine without limits=amazon, because elsewhere a killed client would leave them behind; use WITH or a temporary view");
             }
             TemporarySchema created = TemporarySchema.of(
                     store.rights(null).user(), engine.catalog().randomUuid().getLeastSignificantBits());

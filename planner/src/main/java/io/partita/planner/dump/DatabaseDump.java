@@ -84,7 +84,7 @@ public record DatabaseDump<E extends Exception>(
         script.write("\n-- End of the dump.\n");
         script.flush();
         List<String> warnings = new ArrayList<>(schema.warnings());
-        if (hasRows && !catalog.isOnCurrentEngine()) {
+        if (hasRows && !catalog.isOnEngine()) {
             warnings.add(
                     "this database has no snapshots, so the dump is of one moment only if no client has written meanwhile");
         }

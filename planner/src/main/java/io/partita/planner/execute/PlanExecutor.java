@@ -537,7 +537,7 @@ public final class PlanExecutor {
     private boolean locksOnlyTables(Execution execution) {
         return execution.options().has(Meaning.PATIENT_DEFINITIONS)
                 && !execution.options().transactions().locksWrites()
-                && catalog.isOnCurrentEngine();
+                && catalog.isOnEngine();
     }
 
     /** Such a write with auto-commit has the lock of its table while it runs. */

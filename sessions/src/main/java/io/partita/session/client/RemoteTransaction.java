@@ -86,7 +86,7 @@ final class RemoteTransaction implements SessionTransaction {
     public void queueFor(String table, Execution execution) {
         if (channel == null) {
             local.queueFor(table, execution);
-        } else if (hasWork() && session.engine().catalog().isOnCurrentEngine()) {
+        } else if (hasWork() && session.engine().catalog().isOnEngine()) {
             SessionOptions options =
                     SessionOptions.DEFAULT.withTransactions(execution.options().transactions());
             int position = savepoints;

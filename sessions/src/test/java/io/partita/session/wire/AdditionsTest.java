@@ -28,7 +28,7 @@ class AdditionsTest {
 
         record Pause() implements Later {}
 
-        record Run(int edition, Grade level, String text) implements Later {}
+        record Run(int priority, Grade level, String text) implements Later {}
     }
 
     private static final Layout FORMER = Layout.from(1)
@@ -42,7 +42,7 @@ class AdditionsTest {
             .adding(2, Later.class, "Pause", null)
             .adding(2, Later.Grade.class, "HIGHEST", Later.Grade.HIGH)
             .adding(2, Later.Grade.class, "UNHEARD", null);
-    private static final Layout LATER = INCOMPLETE.adding(2, Later.Run.class, "edition", 1);
+    private static final Layout LATER = INCOMPLETE.adding(2, Later.Run.class, "priority", 1);
 
     private static RecordCodec<Former> former(Kind kind) {
         return new RecordCodec<>(FORMER, 1, Former.class, kind);
@@ -72,7 +72,7 @@ class AdditionsTest {
                 .isEqualTo(new Former.Run("a", Former.Level.LOW));
         assertThatThrownBy(() -> toFormer(new Later.Run(2, Later.Grade.LOW, "a"), Kind.REQUEST))
                 .isInstanceOf(QueryException.class)
-                .hasMessageContainingAll("the server", "lack edition", "execution=driver");
+                .hasMessageContainingAll("the server", "lack priority", "execution=driver");
         assertThatThrownBy(() -> toFormer(new Later.Pause(), Kind.REQUEST)).hasMessageContaining("lack Pause");
     }
 
@@ -96,6 +96,6 @@ class AdditionsTest {
     @Test
     void aMemberWithoutARevisionIsReported() {
         assertThatThrownBy(() -> new RecordCodec<>(INCOMPLETE, 2, Later.class, Kind.REQUEST))
-                .hasMessageContainingAll("edition", "next revision");
+                .hasMessageContainingAll("priority", "next revision");
     }
 }

@@ -109,7 +109,7 @@ public interface ItemStore extends AutoCloseable {
     /**
      * Opens a snapshot, which the caller has to {@link #release}.
      *
-     * @throws StoreException NOT_SUPPORTED unless {@link Capabilities#snapshots} says so, and while a cluster has a node of an older release
+     * @throws StoreException NOT_SUPPORTED unless {@link Capabilities#snapshots} says so
      */
     default Snapshot openSnapshot(SnapshotRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no snapshots");
@@ -221,7 +221,7 @@ public interface ItemStore extends AutoCloseable {
     /**
      * Takes, awaits or ends locks.
      *
-     * @throws StoreException NOT_SUPPORTED except on Partita's engine, and while a cluster has a node of an older release
+     * @throws StoreException NOT_SUPPORTED except on Partita's engine
      */
     default LockAnswer lock(LockRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no queues of locks");
@@ -230,7 +230,7 @@ public interface ItemStore extends AutoCloseable {
     /**
      * Takes a step of a draft.
      *
-     * @throws StoreException NOT_SUPPORTED except on Partita's engine, and while a cluster has a node of an older release
+     * @throws StoreException NOT_SUPPORTED except on Partita's engine
      */
     default DraftAnswer draft(DraftRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no forks of tables");

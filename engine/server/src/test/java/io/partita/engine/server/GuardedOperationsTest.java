@@ -87,7 +87,7 @@ class GuardedOperationsTest {
         assertThat(operations).hasSizeGreaterThan(20);
         // It describes the server and no table, and drivers ask it when they connect.
         assertThat(operations.remove("Partita_20261101.DescribeExtensions")).isTrue();
-        // Every client needs the edition of its database.
+        // Every client needs the settings of its database.
         assertThat(operations.remove("Partita_20261101.DescribeDatabase")).isTrue();
         // Only the client that has opened a snapshot knows its id.
         assertThat(operations.remove("Partita_20261101.KeepSnapshots")).isTrue();

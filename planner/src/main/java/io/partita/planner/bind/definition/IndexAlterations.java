@@ -18,7 +18,6 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.IndexBuckets;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,7 +207,7 @@ final class IndexAlterations {
                 && unique.isEnforced()
                 && draft.globalIndexes() < draft.mostIndexes()
                 && draft.indexes.stream().noneMatch(index -> index.name().equals(name))
-                && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnCurrentEngine())) {
+                && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnEngine())) {
             layout.add(
                     new IndexLayout.Declared(name, unique.parts(), unique.condition(), IndexProjection.ALL),
                     draft.ordersIndexes(),
@@ -226,9 +225,7 @@ final class IndexAlterations {
             throw IndexLayout.withoutBuckets(option.position());
         }
         refuseKeyIndex(index.name(), option.position());
-        if (draft.indexes.stream().anyMatch(each -> each.name().equals(index.name() + TableKeys.SIBLING))) {
-            warnOfOlderDrivers(index);
-        }
+
         remove(index.name());
         if (wantsBuckets || IndexBuckets.areIn(key) || (!key.nullable().isEmpty() && layout.losesRows(key.hashed()))) {
             layout.add(layout.declarationOf(index), option.value(), option.position());
@@ -237,17 +234,6 @@ final class IndexAlterations {
         } else {
             draft.indexes.add(withKey(index, key.hashed()));
         }
-    }
-
-    private void warnOfOlderDrivers(IndexDefinition index) {
-        String column = RuleText.ofName(index.key().partition().name());
-        draft.binding
-                .warnings()
-                .add(new Execution.Warning(
-                        Execution.Warning.SIBLING_DROPPED,
-                        "a driver of 0.3.0 no longer uses the index \"" + index.name() + "\" for " + column
-                                + " = … alone, and scans; while one reads this table, add CREATE INDEX ON "
-                                + RuleText.ofName(draft.name) + " (" + column + ")"));
     }
 
     /** The attributes of the table's key are never NULL in an index. Those that a change takes out of the key may be from then on. */

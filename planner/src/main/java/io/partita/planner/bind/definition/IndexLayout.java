@@ -91,8 +91,7 @@ final class IndexLayout {
         boolean isPartitionPlain = index.condition() == null && isPlain(parts.get(0));
         boolean areLaterPlain = later.stream().allMatch(this::isPlain)
                 && (later.stream().allMatch(this::isInEveryRow)
-                        ? later.size()
-                                <= (draft.binding.catalog().isOnCurrentEngine() ? TableValidation.MAX_KEY_PARTS : 1)
+                        ? later.size() <= (draft.binding.catalog().isOnEngine() ? TableValidation.MAX_KEY_PARTS : 1)
                         : later.size() == 1 && isPartitionPlain);
         KeyAttribute partition = isPartitionPlain
                 ? slot(parts.get(0)).orElseThrow().attribute()

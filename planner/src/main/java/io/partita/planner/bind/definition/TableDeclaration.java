@@ -188,7 +188,7 @@ final class TableDeclaration {
                     draft.options.putIfAbsent(GatedTables.OPTION, GatedTables.ALWAYS);
                 }
             }
-            if (draft.binding.catalog().isOnCurrentEngine()
+            if (draft.binding.catalog().isOnEngine()
                     && !draft.binding.options().transactions().hasAmazonLimits()) {
                 draft.options.put(TableSchema.ANY_INDEX_KEYS, "true");
                 if (draft.storeOrdersKeys()) {

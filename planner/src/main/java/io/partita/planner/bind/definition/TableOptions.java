@@ -62,15 +62,13 @@ final class TableOptions {
                 throw Refusal.twice("option", option.name());
             } else if (GatedTables.ALWAYS.equals(tags.get(GatedTables.OPTION)) && !store.hasGate()) {
                 throw Refusal.invalid(
-                        "constraints = 'always' needs Partita's engine of release 0.4.0 on every node, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
+                        "constraints = 'always' needs Partita's engine, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
                         option.position());
             } else if (name.equals(PlacementOption.NAME) && !store.hasGate()) {
-                throw Refusal.invalid(
-                        "placement needs Partita's engine of release 0.6.0 on every node; leave the option out",
-                        option.position());
+                throw Refusal.invalid("placement needs Partita's engine; leave the option out", option.position());
             } else if (!TableTraits.indexesUniques(tags) && !store.hasGate()) {
                 throw Refusal.invalid(
-                        "unique_indexes = false needs Partita's engine of release 0.4.0 on every node, because only that writes guards for the rows of other clients; leave the option out",
+                        "unique_indexes = false needs Partita's engine, because only that writes guards for the rows of other clients; leave the option out",
                         option.position());
             }
         }

@@ -102,7 +102,7 @@ public final class KindredSchemaStore extends ReadThroughStore {
     }
 
     private UnaryOperator<WriteRequest> renewal(long version) {
-        SqlTable then = version != 0 && catalog.isOnCurrentEngine() ? catalog.ofSchemaVersion(version) : null;
+        SqlTable then = version != 0 && catalog.isOnEngine() ? catalog.ofSchemaVersion(version) : null;
         if (then == null || then.isUnsettled(TableIntent.WRITE)) {
             return UnaryOperator.identity();
         }

@@ -15,7 +15,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.request.GetRequest;
-import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.StoredNames;
@@ -399,7 +398,7 @@ public final class SqlCatalog {
             }
             execution.warn(new Execution.Warning(
                     Execution.Warning.UNSEEN_SESSIONS,
-                    "only a server, node or gateway of release 0.5.0 or later lists sessions and their statements"));
+                    "only a server, node or gateway lists sessions and their statements"));
             return List.of();
         }
     }
@@ -727,12 +726,12 @@ public final class SqlCatalog {
         }
     }
 
-    /** Whether the store is an engine of Partita that has schema records. */
-    public boolean isOnCurrentEngine() {
-        return store.capabilities().snapshots() != Snapshot.Support.NONE;
+    /** Whether Partita's engine has the tables. That is not so at a cache node before Amazon. */
+    public boolean isOnEngine() {
+        return store.capabilities().hasEngine();
     }
 
-    /** Whether this client can store rules with a table. A server of an older release says so in its description. */
+    /** Whether this client can store rules with a table. On Partita, it has to be able to read the schema record of the table. */
     public boolean keepsRules(SqlTable table) {
         return isOnPartita() ? table.description().schemaStatus().guardsWrites() : keepsRules();
     }
@@ -740,7 +739,7 @@ public final class SqlCatalog {
     /** Whether this client can store rules. At other endpoints that takes the permission for a system table. */
     public boolean keepsRules() {
         if (isOnPartita()) {
-            return isOnCurrentEngine();
+            return isOnEngine();
         }
         try {
             store.get(new GetRequest(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the client that is working on it
  * @param renewed the heartbeat of the owner, which rises with each renewal, or {@link #RELEASED}
- * @param reserved the attributes that other clients may not store meanwhile, or null if they may not write at all. Drivers of 0.4.0 wait in both cases
+ * @param reserved the attributes that other clients may not store meanwhile, or null if they may not write at all
  * @param draft null unless the change is a part of the commit of a draft, whose journal has the lease
  */
 public record PendingChange(

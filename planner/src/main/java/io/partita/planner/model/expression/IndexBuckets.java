@@ -35,7 +35,7 @@ public final class IndexBuckets {
         return name.startsWith(ATTRIBUTE);
     }
 
-    /** The bucket of a column or expression, as SQL text. Drivers of 0.3.0 keep the index by it, as they keep any index of an expression. */
+    /** The bucket of a column or expression, as SQL text. Writers keep the index by it, as they keep any index of an expression. */
     public static String expression(String part) {
         return "TRANSLATE(SUBSTR(MD5(COALESCE(TO_JSON(" + part + "), '')), 1, 1), '89abcdef', '01234567')";
     }

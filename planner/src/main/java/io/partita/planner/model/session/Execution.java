@@ -676,9 +676,6 @@ public final class Execution extends CallLimit {
         /** An index orders the key of a table whose rows cannot move. */
         public static final String ORDERED_BY_INDEX = "01P57";
 
-        /** Ordering an index drops the second index by which a driver of 0.3.0 finds its rows. */
-        public static final String SIBLING_DROPPED = "01P58";
-
         /** The statement means something else in the next edition. A connection reports each such difference once. */
         public static final String OLDER_EDITION = "01P60";
 

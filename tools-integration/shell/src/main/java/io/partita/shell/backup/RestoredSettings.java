@@ -41,7 +41,7 @@ public final class RestoredSettings {
         } else if (!present.values().equals(archived)) {
             report.accept("warning: the database does not take the settings of the archive, " + new TreeMap<>(archived)
                     + (wasEmpty
-                            ? "; upgrade the server, and run ALTER DATABASE"
+                            ? ", because its store keeps none; name them in the URL of each connection"
                             : ", because it had tables; ALTER DATABASE sets them"));
         }
     }

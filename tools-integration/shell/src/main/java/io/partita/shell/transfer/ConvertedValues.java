@@ -36,7 +36,7 @@ final class ConvertedValues {
         }
     }
 
-    /** Whether a table takes the hint STORED(values). SQL tables, views and the sessions of older servers do not. */
+    /** Whether a table takes the hint STORED(values). SQL tables and views do not. */
     static boolean canStay(Connection connection, String table) throws SQLException {
         try (PreparedStatement trial =
                 connection.prepareStatement("EXPLAIN " + ConflictRule.FAIL.statement(table, true))) {

@@ -31,7 +31,7 @@ public final class EncodedPage {
         return List.of(Item.of(Map.of(NO_NAME, AttributeValue.of(writer.toByteArray()))));
     }
 
-    /** The items of an answer, which an older server or another endpoint has not wrapped. */
+    /** The items of an answer, which another endpoint has not wrapped. */
     public static List<Item> unwrap(List<Item> answer) {
         if (answer.size() != 1
                 || answer.get(0).attributes().size() != 1

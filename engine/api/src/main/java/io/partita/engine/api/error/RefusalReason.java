@@ -64,8 +64,7 @@ public enum RefusalReason {
     INDEX_BACKLOG(ErrorCode.THROTTLED, Pattern.quote(Throttling.OF_INDEXES)),
     /** A transaction needs more units than its table has at hand, so that no wait helps. */
     BEYOND_CAPACITY(ErrorCode.THROTTLED, Pattern.quote(RefusalTexts.BEYOND_CAPACITY)),
-    /** A cluster still has a node of release 0.1.0. */
-    NO_TRANSACTIONS_YET(ErrorCode.UNAVAILABLE, Pattern.quote(RefusalTexts.NO_TRANSACTIONS_YET)),
+
     /** A guard or link names a row that the policies deny. */
     FORBIDDEN_ROW(ErrorCode.ACCESS_DENIED, Pattern.quote(RefusalTexts.FORBIDDEN_ROW)),
     /** The code says all that is known. */

@@ -24,7 +24,7 @@ public record Lock(
     private static final String PARTITION = "p";
     private static final String SORT = "s";
 
-    /** Precedes the mode of a kept lock. Release 0.4.0 refuses it as an unknown mode. */
+    /** Precedes the mode of a kept lock.  */
     private static final String KEPT = "KEPT";
 
     public Lock(String table, @Nullable PrimaryKey key, LockMode mode) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id chosen by the store; it alone tells snapshots apart
  * @param layouts a digest of the columns that each table has in it, except tables whose rows are between two schemas. Null unless it was opened for
- *     all tables, at a store of release 0.4.0 or later
+ *     all tables
  */
 public record Snapshot(String id, @Nullable Set<Long> layouts) {
 

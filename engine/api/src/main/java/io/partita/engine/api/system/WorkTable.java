@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param rest the name of the job, the id of the journal, or the original of the copy
  */
 public record WorkTable(String name, String prefix, Kind kind, String rest) {
-    /** The partition key of journals and jobs, which is a number. */
+    /** The partition key of jobs, which is a number. */
     public static final String POSITION = "position";
 
     private static final String CREATOR = "partita-creator";
@@ -43,10 +43,10 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
         return new WorkTable(name, name.substring(0, marker.start()), kind, name.substring(marker.end()));
     }
 
-    /** Tags a new journal or job with its user, unless a cache node has done so. Any other table stays as it is. */
+    /** Tags a new job with its user, unless a cache node has done so. Any other table stays as it is. */
     public static TableDefinition createdBy(String user, TableDefinition table) {
         WorkTable work = named(table.name());
-        if (work == null || work.kind == Kind.COPY) {
+        if (work == null || work.kind != Kind.JOB) {
             return table;
         }
         Map<String, String> tags = new HashMap<>(TableSchema.otherTags(table.tags()));
@@ -57,12 +57,12 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
         return table.with(table.schema(), tags);
     }
 
-    /** The user who has created a journal or job. It is null without users, and for a table of release 0.5.0. */
+    /** The user who has created a job. It is null without users, and for a table of release 0.5.0. */
     public static @Nullable String creator(TableDefinition table) {
         return table.tags().get(CREATOR);
     }
 
-    /** Whether a journal or job has a creator, and a user is neither that one nor her cache node. */
+    /** Whether a job has a creator, and a user is neither that one nor her cache node. */
     public static boolean isForeignTo(String user, TableDefinition table) {
         return creator(table) != null
                 && !user.equals(creator(table))

@@ -16,8 +16,7 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
 /**
  * The schemas of tables at an endpoint whose catalog holds none. The item in the system table is the record, and the tags
- * are a copy for older drivers. The tags count instead where no record can be read, and where an older driver has changed
- * the copy of the latest record. Safe to share between threads.
+ * are a copy for users who may not read that table. The tags count only where no record can be read. Safe to share between threads.
  */
 final class ItemSchemas {
 
@@ -83,8 +82,7 @@ final class ItemSchemas {
                         shown,
                         !table.tableName().equals(systemTable()),
                         shown == null ? denial("its tags", "ListTagsOfResource") : null)
-                : new Reading(
-                        table, declarations(table, current(record, shown), shown, null), record, true, shown, null);
+                : new Reading(table, declarations(table, record.schema(), shown, null), record, true, shown, null);
     }
 
     private static StoreException denial(String what, String action) {
@@ -101,25 +99,13 @@ final class ItemSchemas {
         String fault = obstacle == null ? null : obstacle.getMessage();
         TableSchema schema = TableSchema.EMPTY;
         try {
-            schema = SchemaTags.read(whole == null ? Map.of() : whole, TableSchema.EMPTY);
+            schema = SchemaTags.read(whole == null ? Map.of() : whole);
         } catch (StoreException damaged) {
             fault = fault == null
                     ? "its tags " + ColumnTags.PREFIX + "* are damaged; declare its columns again with ALTER TABLE"
                     : fault;
         }
         return new Reading(table, declarations(table, schema, whole, fault), null, isRecordKnown, whole, obstacle);
-    }
-
-    private static TableSchema current(Revision record, @Nullable Map<String, String> shown) {
-        if (shown == null || !record.isInTags() || SchemaTags.revision(shown) != record.revision()) {
-            return record.schema();
-        }
-        try {
-            TableSchema changed = SchemaTags.read(shown, record.schema());
-            return changed.columns().isEmpty() && !record.schema().columns().isEmpty() ? record.schema() : changed;
-        } catch (StoreException halfChanged) {
-            return record.schema();
-        }
     }
 
     private static TableDeclarations declarations(
@@ -175,7 +161,7 @@ final class ItemSchemas {
                     || !SchemaTags.express(schema, others)) {
                 throw failure;
             }
-            // The permissions that were enough for release 0.2.0 still are, for a table that has only tags.
+            // A user who may not write records can still alter a table that has only tags.
             tags.replace(table, shown, SchemaTags.of(schema, others));
             return;
         }
@@ -185,12 +171,12 @@ final class ItemSchemas {
         });
     }
 
-    /** An older Partita server keeps the tags in its catalog, and after its upgrade they are the record. So they must hold all. */
+    /** A cache node before Amazon passes only the tags on to the record of its table. So they must hold all. */
     static void requireTags(TableSchema schema, Map<String, String> otherTags) {
         if (!SchemaTags.express(schema, otherTags)) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
-                    "this server keeps declarations in 50 tags, which hold no comments and not so many columns; upgrade the server, or all nodes of the cluster");
+                    "this cache node passes declarations on in 50 tags, which hold no comments and not so many columns; connect to its upstream endpoint for this statement");
         }
     }
 
@@ -219,7 +205,7 @@ final class ItemSchemas {
             Map<String, String> wanted = SchemaTags.copy(latest.schema(), latest.revision(), SchemaTags.others(shown));
             Map<String, String> own = SchemaTags.own(shown);
             if (own.equals(wanted) && (written == 0 || written == latest.revision())) {
-                items.markInTags(table, latest.revision());
+
                 return;
             } else if (written == latest.revision() && !probe.isPartita()) {
                 backoff.pause(looks);

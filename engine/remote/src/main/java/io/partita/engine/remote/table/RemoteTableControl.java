@@ -452,26 +452,10 @@ public final class RemoteTableControl {
         ItemSchemas.Reading before = schemas.read(describe(nodes, alter.table()));
         if (before.declarations().status().version() != alter.version()) {
             throw StoreException.schemaChanged(alter.table());
-        } else if (alter.name().equals(alter.table())) {
-            schemas.replace(before, alter.schema());
-            return;
+        } else if (!alter.name().equals(alter.table())) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, nodes.name() + " renames no tables");
         }
-        // Only an older Partita server gets here. Its tags hold the whole schema, and move with the table.
-        ItemSchemas.requireTags(alter.schema(), before.declarations().otherTags());
-        OwnOperations.rename(nodes, alter.table(), alter.name());
-        schemas.discard(before.table());
-        if (!changesNothing(alter, before.declarations())) {
-            AcceptedChange.finish(alter.name(), () -> {
-                ItemSchemas.Reading renamed = schemas.read(describe(nodes, alter.name()));
-                if (!renamed.declarations()
-                        .schema()
-                        .equals(before.declarations().schema())) {
-                    throw StoreException.schemaChanged(alter.name());
-                }
-                schemas.replace(renamed, alter.schema());
-                return renamed;
-            });
-        }
+        schemas.replace(before, alter.schema());
     }
 
     private void replaceOtherTags(String table, Map<String, String> wanted) {

@@ -30,7 +30,6 @@ final class SchemaItems {
     private static final String ID = "id";
     private static final String SCHEMA = "schema";
     private static final String REVISION = "revision";
-    private static final String IN_TAGS = "inTags";
 
     /** With the default pauses, about a minute. */
     private static final int LOOKS_FOR_THE_TABLE = 38;
@@ -46,9 +45,8 @@ final class SchemaItems {
      * The record of a table.
      *
      * @param revision grows with each change, and is what the conditional write compares
-     * @param isInTags whether the tags have shown this revision completely
      */
-    record Revision(TableSchema schema, long revision, boolean isInTags) {}
+    record Revision(TableSchema schema, long revision) {}
 
     SchemaItems(Nodes nodes, Backoff backoff, String systemTable) {
         this.systemTable = systemTable;
@@ -113,8 +111,7 @@ final class SchemaItems {
             }
             return new Revision(
                     SchemaEncoding.decode(schema == null ? null : EngineValues.of(schema)),
-                    Long.parseLong(revision.n()),
-                    AttributeValue.fromBool(true).equals(item.get(IN_TAGS)));
+                    Long.parseLong(revision.n()));
         } catch (StoreException damaged) {
             throw new StoreException(
                     ErrorCode.CORRUPTION,
@@ -165,27 +162,6 @@ final class SchemaItems {
                 CallEffect.WRITE,
                 client -> client.createTable(
                         TableRequests.create(TableDefinition.of(systemTable, table.key()), Map.of())));
-    }
-
-    /** Notes that the tags show this revision, unless there is a later one. */
-    void markInTags(TableDescription table, long revision) {
-        try {
-            nodes.call(
-                    CallEffect.WRITE,
-                    systemTable,
-                    client -> client.updateItem(request -> request.tableName(systemTable)
-                            .key(key(table))
-                            .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
-                            .updateExpression("SET #t = :t")
-                            .conditionExpression("#r = :r")
-                            .expressionAttributeNames(Map.of("#t", IN_TAGS, "#r", REVISION))
-                            .expressionAttributeValues(
-                                    Map.of(":t", AttributeValue.fromBool(true), ":r", number(revision)))));
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                throw failure;
-            }
-        }
     }
 
     /** Removes the record of a table that is gone, if this client has read it. DROP TABLE does so first. */

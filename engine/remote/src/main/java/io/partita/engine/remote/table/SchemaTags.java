@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A schema as tags, in which drivers of releases 0.1.0 and 0.2.0 read and change it. One more tag has the revision of the
- * record that they were copied from. Those drivers leave it as it is, which tells their changes from an outdated copy.
+ * A schema as tags, for users who may not read the records. One more tag has the revision of the record that they were copied from,
+ * which shows such a user that there is a record.
  */
 final class SchemaTags {
 
@@ -44,14 +44,14 @@ final class SchemaTags {
     }
 
     /**
-     * The schema that the tags show, with the comments of another one.
+     * The schema that the tags show.
      *
      * @throws StoreException CORRUPTION if they show none
      */
-    static TableSchema read(Map<String, String> tags, TableSchema commented) {
+    static TableSchema read(Map<String, String> tags) {
         Map<String, String> options = TableSchema.optionsIn(tags);
         options.values().removeIf(String::isEmpty);
-        return commented.redeclared(ColumnTags.in(tags), options);
+        return TableSchema.EMPTY.redeclared(ColumnTags.in(tags), options);
     }
 
     /** The revision that the tags were copied from, or 0. */

@@ -186,7 +186,7 @@ final class TableTags {
                                 request -> request.resourceArn(arn).tagKeys(gone)));
             }
         } catch (StoreException failure) {
-            // An older Partita server refuses tags that another client has lengthened meanwhile. The caller retries.
+            // A cache node before Amazon refuses tags that another client has lengthened meanwhile. The caller retries.
             if (failure.code() != ErrorCode.CORRUPTION) {
                 throw failure;
             }

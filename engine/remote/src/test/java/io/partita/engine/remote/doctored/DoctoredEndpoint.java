@@ -2,6 +2,8 @@ package io.partita.engine.remote.doctored;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.endpoint.Cluster;
@@ -26,6 +28,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +40,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A gateway on the loopback, before a Partita server of its own. A test decides what becomes of each request. */
 public final class DoctoredEndpoint implements AutoCloseable {
@@ -44,9 +48,18 @@ public final class DoctoredEndpoint implements AutoCloseable {
 
     private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
     private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
-    private final Queue<Link> idle = new ConcurrentLinkedQueue<>();
+
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final PartitaServer server;
+    private final Backend server = new Backend(store);
+
+    /** It answers the requests for tags, which hold declarations at Amazon. Only a server without the engine shows them so. */
+    private final Backend ofTags = new Backend(new ForwardingStore(store) {
+        @Override
+        public Capabilities capabilities() {
+            return new Capabilities("Amazon DynamoDB", true, true, true, false, false, 25);
+        }
+    });
+
     private volatile Function<Request, Answer> doctor = this::forward;
     private volatile Supplier<Answer> heartbeats = () -> Answer.json("");
 
@@ -70,12 +83,37 @@ public final class DoctoredEndpoint implements AutoCloseable {
     private record Message(String head, String body) {}
 
     public DoctoredEndpoint() {
-        try {
-            server = PartitaServer.open(
-                    store,
-                    ServerOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        int unused = server.port();
+    }
+
+    /** A server that starts when it is first asked for its port. */
+    private static final class Backend {
+        private final Queue<Link> idle = new ConcurrentLinkedQueue<>();
+        private final ItemStore store;
+        private @Nullable PartitaServer server;
+
+        Backend(ItemStore store) {
+            this.store = store;
+        }
+
+        synchronized int port() {
+            if (server == null) {
+                try {
+                    server = PartitaServer.open(
+                            store,
+                            ServerOptions.of(
+                                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
+                }
+            }
+            return server.address().getPort();
+        }
+
+        synchronized void close() {
+            if (server != null) {
+                server.close();
+            }
         }
     }
 
@@ -149,10 +187,10 @@ public final class DoctoredEndpoint implements AutoCloseable {
     /** What the server answers. */
     public Answer forward(Request request) {
         try {
-            Link link = idle.poll();
+            Backend backend = request.operation().toLowerCase(Locale.ROOT).contains("tag") ? ofTags : server;
+            Link link = backend.idle.poll();
             if (link == null) {
-                link = link(new Socket(
-                        InetAddress.getLoopbackAddress(), server.address().getPort()));
+                link = link(new Socket(InetAddress.getLoopbackAddress(), backend.port()));
             }
             link.out()
                     .write(
@@ -164,7 +202,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
                                     .getBytes(UTF_8));
             Message answer = read(link);
             if (!header(answer.head(), "Connection", "").equals("close")) {
-                idle.add(link);
+                backend.idle.add(link);
             }
             String headers = answer.head()
                     .lines()
@@ -220,6 +258,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
         for (Closeable socket : sockets) {
             socket.close();
         }
+        ofTags.close();
         server.close();
         store.close();
     }

@@ -107,17 +107,19 @@ final class WritePagesTest {
         }
     }
 
-    /** Says that it is a server of ours, and knows nothing but how to list no tables. */
-    private HttpServer server(boolean hangsUp) throws IOException {
+    /** Says that it is a server of ours, lists no tables, and hangs up on a page of writes. */
+    private HttpServer server() throws IOException {
         HttpServer server = HttpServer.create(ANY_PORT, 0);
         server.createContext("/", exchange -> {
             String target = exchange.getRequestHeaders().getFirst("X-Amz-Target");
             asked.add(target.substring(target.indexOf('.') + 1));
             exchange.getRequestBody().readAllBytes();
-            if (hangsUp && target.endsWith(".WriteItems")) {
+            if (target.endsWith(".WriteItems")) {
                 exchange.close();
             } else if (target.endsWith(".ListTables")) {
                 answer(exchange, 200, "{\"TableNames\":[]}");
+            } else if (target.endsWith(".DescribeExtensions")) {
+                answer(exchange, 200, "{\"Tags\":[{\"Key\":\"FeatureLevel\",\"Value\":\"0\"}]}");
             } else {
                 answer(exchange, 400, "{\"__type\":\"com.amazon.coral.service#UnknownOperationException\"}");
             }
@@ -138,21 +140,8 @@ final class WritePagesTest {
     }
 
     @Test
-    void anOlderServerTakesThemOneByOne() throws IOException {
-        HttpServer server = server(false);
-        try (ItemStore store = store(server.getAddress())) {
-            assertThat(codes(store.writeEach(writes(3)))).containsOnly(ErrorCode.NOT_SUPPORTED);
-            assertThat(codes(store.writeEach(writes(3)))).containsOnly(ErrorCode.NOT_SUPPORTED);
-            assertThat(asked.stream().filter("WriteItems"::equals)).hasSize(1);
-            assertThat(asked.stream().filter("PutItem"::equals)).hasSize(6);
-        } finally {
-            server.stop(0);
-        }
-    }
-
-    @Test
     void nobodyKnowsWhatBecameOfThoseWhoseAnswerIsLost() throws IOException {
-        HttpServer server = server(true);
+        HttpServer server = server();
         try (ItemStore store = store(server.getAddress())) {
             assertThat(codes(store.writeEach(writes(3)))).hasSize(3).containsOnly(ErrorCode.UNKNOWN_OUTCOME);
             assertThat(asked.stream().filter("WriteItems"::equals)).hasSize(1);

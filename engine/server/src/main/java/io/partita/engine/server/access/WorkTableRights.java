@@ -5,7 +5,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.gate.GatedTables;
-import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -15,7 +14,6 @@ import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
-import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
@@ -39,7 +37,7 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
             Action.CONDITION_CHECK_ITEM);
     private static final Set<Action> WRITES = Set.of(Action.PUT_ITEM, Action.UPDATE_ITEM, Action.DELETE_ITEM);
 
-    /** These reach what a table has held earlier, when its name may have served other tables. */
+    /** These reach what a table has held earlier, when its name may have served other tables. A journal may have rows of any table too. */
     private static final Set<Action> OF_HISTORY = Set.of(
             Action.GET_RECORDS,
             Action.RESTORE_TABLE_FROM_BACKUP,
@@ -61,7 +59,7 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
             return true;
         } else if (work.kind() == WorkTable.Kind.COPY) {
             return permitCopy(work, access);
-        } else if (OF_HISTORY.contains(action)) {
+        } else if (work.kind() == WorkTable.Kind.JOURNAL || OF_HISTORY.contains(action)) {
             return allowsOnEveryTable(work, access);
         }
         TableDefinition stored = GatedTables.find(store, work.name());
@@ -70,15 +68,8 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
         }
         Permissions user = own.ofUser();
         boolean isCreator = user != null && user.principal().userName().equals(WorkTable.creator(stored));
-        if (work.kind() == WorkTable.Kind.JOB
-                && action == Action.PUT_ITEM
-                && user != null
-                && WorkTable.isForeignTo(user.principal().userName(), stored)) {
-            refusePreparation(work, access);
-        }
-        return work.kind() == WorkTable.Kind.JOB
-                ? permitJob(work, access, isCreator)
-                : permitJournal(work, stored, action, isCreator);
+
+        return permitJob(work, access, isCreator);
     }
 
     /** Under another name, a work table would be an ordinary one. A table that becomes a job could name any table in its head. */
@@ -103,20 +94,6 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
                 || (isWhole && allowsOn(original, copy, access));
     }
 
-    /** The lease of a journal lists its tables before the first row is written. */
-    private boolean permitJournal(WorkTable journal, TableDefinition stored, Action action, boolean isCreator) {
-        return stored.schema().removed().stream()
-                .map(name -> journal.prefix() + GuardOwners.original(name))
-                .allMatch(table -> {
-                    boolean follows = READS.contains(action)
-                            ? readsAll(table)
-                            : isFree(Action.DELETE_TABLE, table)
-                                    && (action == Action.DELETE_TABLE
-                                            || (readsAll(table) && isFree(Action.PUT_ITEM, table)));
-                    return follows || hasLapsed(table, isCreator);
-                });
-    }
-
     private boolean permitJob(WorkTable job, Access access, boolean isCreator) {
         Action action = access.action();
         if (!READS.contains(action) && action != Action.PUT_ITEM && action != Action.DELETE_TABLE) {
@@ -126,17 +103,6 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
         return Stream.concat(Stream.of(head(job)), action == Action.PUT_ITEM ? items(access) : Stream.empty())
                 .allMatch(item -> !(item.get(TABLE) instanceof AttributeValue.StringValue table)
                         || permitJobOf(job.prefix() + table.value(), action, isCreator));
-    }
-
-    /** A driver of 0.5.0 reuses the table of a failed job, whose creator could then read the values of another user. */
-    private static void refusePreparation(WorkTable job, Access put) {
-        if (items(put)
-                .anyMatch(item -> item.get("phase") instanceof AttributeValue.StringValue phase
-                        && phase.value().equalsIgnoreCase("preparing"))) {
-            throw new ServiceException(
-                    ErrorType.ACCESS_DENIED,
-                    "The job " + job.rest() + " belongs to another user; run DROP JOB first, or choose another name");
-        }
     }
 
     /** A job has only values that its creator has read or given, so she needs no right on the other rows. */
@@ -185,7 +151,8 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
         String part = access.resource().substring(resources.table(work.name()).length());
         try {
             own.check(Access.of(access.action(), resources.table(table) + part, access::values));
-            if (OF_HISTORY.contains(access.action()) && access.action() != Action.DELETE_BACKUP) {
+            if (work.kind() == WorkTable.Kind.JOURNAL
+                    || (OF_HISTORY.contains(access.action()) && access.action() != Action.DELETE_BACKUP)) {
                 own.checkWholeTable(resources.table(table));
             }
             return true;

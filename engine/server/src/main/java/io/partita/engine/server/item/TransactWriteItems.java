@@ -63,7 +63,7 @@ final class TransactWriteItems implements Operation {
         List<TransactedWrite> writes = TransactWriteMembers.checked(request).writes().stream()
                 .map(TransactedWrite::of)
                 .toList();
-        writes.forEach(write -> Writes.checkUpdate(call, write.update()));
+        writes.forEach(write -> Writes.checkUpdate(write.update()));
         List<TableDefinition> definitions = new ArrayList<>(writes.size());
         for (TransactedWrite write : writes) {
             definitions.add(open(call, request, write));

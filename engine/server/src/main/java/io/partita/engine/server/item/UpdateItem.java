@@ -64,7 +64,7 @@ final class UpdateItem extends ItemWrite {
                 request, List.of(UPDATE, CONDITION), List.of(ATTRIBUTE_UPDATES, EXPECTED, CONDITIONAL_OPERATOR));
         Map<String, AttributeValue> key = request.require(KEY).checked();
         Update update = expressions.update();
-        Writes.checkUpdate(call, update);
+        Writes.checkUpdate(update);
         Condition condition = expressions.condition();
         expressions.finish();
         TableDefinition table = tables.openForWrite(call, this, request, Writes.facts(request, expressions, key));

@@ -7,7 +7,6 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.server.call.Call;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.expression.Expressions;
 import io.partita.engine.server.wire.Parameters;
@@ -78,9 +77,9 @@ final class Writes {
         }
     }
 
-    /** Refuses what the service does not take in an update, except from Partita's driver, whose releases 0.1.0 and 0.2.0 send it. */
-    static void checkUpdate(Call call, @Nullable Update update) {
-        if (update != null && !call.isOfDriver()) {
+    /** Refuses what the service does not take in an update. */
+    static void checkUpdate(@Nullable Update update) {
+        if (update != null) {
             Expressions.checkAppends(update);
         }
     }

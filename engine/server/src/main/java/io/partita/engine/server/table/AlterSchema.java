@@ -3,10 +3,10 @@ package io.partita.engine.server.table;
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.OldestPeer;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /**
  * Replaces the schema record of a table by compare-and-set. The protocol does not know it. The request has the shape of
  * PutItem. Its item has the {@code schema}, the {@code version} that the caller has read, and a {@code name} if the table
- * gets a new one. Tags can change the same, so the caller needs the right to tag the table.
+ * gets a new one. The caller needs the right to tag the table, as at Amazon.
  *
  * <p>ConvertItems is the same with a {@code conversion}. It has a name of its own, so that an older server cannot overlook that.
  */
@@ -80,7 +80,7 @@ final class AlterSchema implements Operation {
                 table, newName(item, table), schema(item), null, version(item), converts ? conversion(item) : null);
         call.permission().require("TagResource", resources.table(table));
         if (alter.schema().isInCommit()) {
-            requireRightToMark(call.permission(), table, alter.schema());
+            refuseNewMark(table, alter.schema());
         }
         if (alter.conversion() != null) {
             requireRights(call.permission(), table, alter.conversion());
@@ -94,16 +94,16 @@ final class AlterSchema implements Operation {
         return Answer.EMPTY;
     }
 
-    /** A mark lets the server drop, rename and write the table as the journal says. */
-    private void requireRightToMark(Permission permission, String table, TableSchema marked) {
-        if (!DescribeRights.owns(permission, resources.table(GuardOwners.original(table)))
-                && !Objects.equals(
-                        marked.journal(),
-                        store.describeTable(table).definition().schema().journal())) {
+    /** Only a driver of 0.5.0 sets the mark of a commit, after which the engine would drop, rename and write the table as a journal says. */
+    private void refuseNewMark(String table, TableSchema marked) {
+        if (!Objects.equals(
+                marked.journal(),
+                store.describeTable(table).definition().schema().journal())) {
             throw new StoreException(
-                    ErrorCode.ACCESS_DENIED,
-                    "A transaction with definitions needs the permissions to read, write, create, alter and drop all of "
-                            + table);
+                    ErrorCode.NOT_SUPPORTED,
+                    "This driver is older than release " + OldestPeer.RELEASE
+                            + ", and the server does not take its commit; upgrade the driver to " + OldestPeer.RELEASE
+                            + " or later");
         }
     }
 

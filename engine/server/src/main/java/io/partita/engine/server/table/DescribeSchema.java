@@ -24,7 +24,7 @@ import java.util.TreeMap;
 
 /**
  * Reports the schema record of a table with its version, the other tags and the ordered keys, in the shape of an answer to GetItem. The
- * protocol does not know it. Tags show the same, so the caller needs the right to list them.
+ * protocol does not know it. The caller needs the right to list tags, as at Amazon.
  */
 final class DescribeSchema implements Operation {
 
@@ -72,12 +72,12 @@ final class DescribeSchema implements Operation {
     /**
      * The table, if the catalog holds schema records.
      *
-     * @throws StoreException NOT_SUPPORTED in a cluster that is being upgraded, which is what its older nodes answer
+     * @throws StoreException NOT_SUPPORTED at a cache node before Amazon, whose clients use {@link DeclarationTags}
      */
     static TableDescription withRecord(TableDescription table) {
         if (!table.schemaStatus().guardsWrites()) {
             throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, "Schema records need feature level 3; upgrade all nodes of the cluster");
+                    ErrorCode.NOT_SUPPORTED, "The store behind this server keeps no schema records in its catalog");
         }
         return table;
     }

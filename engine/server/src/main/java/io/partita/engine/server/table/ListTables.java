@@ -43,7 +43,7 @@ final class ListTables implements Operation {
         return "ListTables";
     }
 
-    /** SHOW JOBS of release 0.5.0 fails if it is given a job that it may not read. DROP DATABASE needs all that it may drop. */
+    /** A user sees the jobs that she may read. DROP DATABASE also needs those that she may drop. */
     static boolean isHidden(String table, Permission permission, Resources resources) {
         WorkTable work = WorkTable.named(table);
         return permission.hidesTemporary(table)

@@ -6,7 +6,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.StreamTags;
-import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -21,10 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The tags of tables and streams. Those of a table include a view of the schema record, through which drivers of releases 0.1.0 and 0.2.0 read and
- * change it.
- */
+/** The tags of tables and streams. They show no part of the schema record, except as {@link DeclarationTags}. */
 final class Tags {
     private static final int MAX_TAGS = 50;
     private static final Pattern RESOURCE =
@@ -41,13 +37,7 @@ final class Tags {
     }
 
     /** @param stream null if the resource is the table itself */
-    private record Subject(TableDescription table, @Nullable StreamId stream) {
-        Map<String, String> tags() {
-            return stream == null
-                    ? shown(table.definition())
-                    : StreamTags.of(stream, table.definition().tags());
-        }
-    }
+    private record Subject(TableDescription table, @Nullable StreamId stream) {}
 
     /** @throws ServiceException VALIDATION if it is no table or stream, RESOURCE_NOT_FOUND if it is not one of ours */
     private Subject subject(String resource) {
@@ -79,14 +69,18 @@ final class Tags {
                 ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found: ResourcArn: " + resource + " not found");
     }
 
-    /** All tags, with those that show the declared columns if they fit. */
     Map<String, String> of(String resource) {
-        return subject(resource).tags();
+        return of(subject(resource));
     }
 
-    private static Map<String, String> shown(TableDefinition table) {
-        Map<String, String> own = StreamTags.without(table.tags());
-        return ColumnTags.fit(table.columns(), own) ? ColumnTags.with(table.columns(), own) : own;
+    private Map<String, String> of(Subject subject) {
+        TableDefinition table = subject.table().definition();
+        if (subject.stream() != null) {
+            return StreamTags.of(subject.stream(), table.tags());
+        }
+        return store.capabilities().hasEngine()
+                ? TableSchema.otherTags(StreamTags.without(table.tags()))
+                : DeclarationTags.of(table);
     }
 
     /** Changes of other tags have no version, so this server makes them one after the other. */
@@ -94,16 +88,32 @@ final class Tags {
         SchemaAttempts.repeat(() -> {
             Subject subject = subject(resource);
             TableDefinition table = subject.table().definition();
-            Map<String, String> before = subject.tags();
+            Map<String, String> before = of(subject);
             Map<String, String> after = change.apply(new LinkedHashMap<>(before));
             checkCount(after);
+            TableSchema schema = table.schema();
+            if (subject.stream() == null && !store.capabilities().hasEngine()) {
+                schema = DeclarationTags.changed(table, before, after);
+            } else if (subject.stream() == null) {
+                checkOwn(table, after);
+            }
             return store.updateTable(new TableUpdate.Alter(
                     table.name(),
                     table.name(),
-                    subject.stream() == null ? schema(table, before, after) : table.schema(),
+                    schema,
                     stored(subject, after),
                     subject.table().schemaStatus().version()));
         });
+    }
+
+    /** The options of a table count among its tags, as they do in {@link AlterSchema}. */
+    private static void checkOwn(TableDefinition table, Map<String, String> tags) {
+        if (!TableSchema.otherTags(tags).equals(tags)) {
+            throw ServiceException.validation(
+                    Declaration.INVALID
+                            + "The prefixes partita: and partita. of a tag key are reserved for declarations; change those with ALTER TABLE");
+        }
+        checkCount(table.with(table.schema(), tags).tags());
     }
 
     /** What the table stores when the subject has these tags. The tags of expired streams are left out. */
@@ -117,32 +127,6 @@ final class Tags {
             }
         }
         return stored;
-    }
-
-    private static TableSchema schema(TableDefinition table, Map<String, String> before, Map<String, String> after) {
-        TableSchema schema = table.schema();
-        Map<String, String> old = columnTags(before);
-        Map<String, String> wanted = columnTags(after);
-        if (wanted.equals(old)) {
-            return schema.redeclared(schema.columns(), TableSchema.optionsIn(after));
-        } else if (old.isEmpty() && !schema.columns().isEmpty()) {
-            throw ServiceException.validation("The columns of table " + table.name()
-                    + " do not fit into tags; alter it with a driver of release 0.3.0 or later");
-        }
-        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags
-        // that they do not manage. Neither means to remove declarations, and no driver removes that of a key.
-        boolean isRemoval = old.entrySet().containsAll(wanted.entrySet());
-        boolean declaresKey =
-                schema.columns().stream().anyMatch(column -> table.key().contains(column.name()));
-        return isRemoval && (declaresKey || !wanted.isEmpty())
-                ? schema
-                : schema.redeclared(ColumnTags.in(after), TableSchema.optionsIn(after));
-    }
-
-    private static Map<String, String> columnTags(Map<String, String> tags) {
-        Map<String, String> ofColumns = new LinkedHashMap<>(tags);
-        ofColumns.keySet().removeIf(key -> !key.startsWith(ColumnTags.PREFIX));
-        return ofColumns;
     }
 
     /** @throws ServiceException VALIDATION if the service takes no such tag. Drivers of all releases write their own values as they like */

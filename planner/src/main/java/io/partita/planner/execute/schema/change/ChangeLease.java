@@ -214,8 +214,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     private void record(
             @Nullable Steps next, TableSchema schema, boolean commits, Function<TableSchema, TableDescription> write) {
         boolean isHeld = isStored && next != null;
-        // Drivers of 0.3.0 take the heartbeat for a date.
-        heartbeat = Math.max(heartbeat + 1, context.clock().millis());
+        heartbeat++;
         renewedAt = context.nanoTime();
         SqlTable written;
         try {

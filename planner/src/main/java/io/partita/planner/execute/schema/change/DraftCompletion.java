@@ -33,8 +33,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the verdict in a journal, which drivers and servers of release 0.5.0 write for a draft. Any client can do it, also a second time. The journal goes when all tables are complete, or if the
- * draft is given up. So a mark without its journal only has to be removed.
+ * Carries out the verdict in a journal, which release 0.5.0 has left of an interrupted commit. A server does it after its start, and an embedded
+ * database when a statement meets a marked table. It can be done twice. The journal goes when all tables are complete, or if the draft is given up.
+ * So a mark without its journal only has to be removed.
  */
 record DraftCompletion(ChangeContext context) {
 

@@ -204,7 +204,7 @@ public final class TableChanges {
                 : SchemaKinship.severed(planned, context.clock().instant());
         TableDefinition after = AlteredColumns.record(
                 before,
-                context.catalog().isOnCurrentEngine()
+                context.catalog().isOnEngine()
                         ? FilledColumns.record(before.definition(), marked, plan.keptColumns(), rows::fills)
                         : ColumnTags.fit(marked.columns(), marked.tags()) ? marked : planned,
                 rows.altered());

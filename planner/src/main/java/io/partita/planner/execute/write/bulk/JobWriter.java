@@ -124,7 +124,7 @@ public final class JobWriter {
     private void startAfreshIfForeign(JobState next) {
         boolean isOfOtherTable =
                 state.number(Part.RUN) > 0 && !state.text(Part.TABLE).equals(next.text(Part.TABLE));
-        if (target.catalog().isOnCurrentEngine() && (isOfOtherTable || stored.isOfOtherUser())) {
+        if (target.catalog().isOnEngine() && (isOfOtherTable || stored.isOfOtherUser())) {
             stored.drop(true);
             state = stored.create();
         }

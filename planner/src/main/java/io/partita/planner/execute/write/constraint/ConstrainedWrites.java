@@ -184,7 +184,7 @@ public final class ConstrainedWrites implements StatementRules {
     /** A user who may write a row can insert it into a table without constraints. */
     @Override
     public boolean waive(StoreException refusal) {
-        String obstacle = Watched.keepsRules(plan) ? null : TimeSpellings.obstacle(plan.table(), refusal);
+        String obstacle = Watched.keepsRules(plan) ? null : TimeSpellings.obstacle(refusal);
         if (obstacle != null) {
             execution.warn(ConstraintErrors.uncheckedTimes(plan.table(), obstacle));
         }

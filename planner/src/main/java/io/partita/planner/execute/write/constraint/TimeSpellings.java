@@ -2,7 +2,6 @@ package io.partita.planner.execute.write.constraint;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the spelling in which a row's {@link MixedTimes} are stored, so that keys agree with {@code =}. For one thread. */
 final class TimeSpellings {
-    private static final int SHORTEST_NAME = 3;
 
     private final CurrentItems items;
     private final Arguments arguments;
@@ -94,14 +92,10 @@ final class TimeSpellings {
     }
 
     /** Why a store refuses the check of the other spellings although it may take the rows; null for any other refusal. */
-    static @Nullable String obstacle(SqlTable table, StoreException refusal) {
-        if (refusal.code() == ErrorCode.ACCESS_DENIED) {
-            return "that needs the permissions GetItem, BatchGetItem and ConditionCheckItem";
-        }
-        // A server of release 0.3.0 takes short names only outside transactions.
-        boolean isOlder = refusal.refusalReason() == RefusalReason.NO_TRANSACTIONS_YET
-                || (refusal.code() == ErrorCode.VALIDATION && table.name().length() < SHORTEST_NAME);
-        return isOlder ? "the store has refused the transaction that checks it" : null;
+    static @Nullable String obstacle(StoreException refusal) {
+        return refusal.code() == ErrorCode.ACCESS_DENIED
+                ? "that needs the permissions GetItem, BatchGetItem and ConditionCheckItem"
+                : null;
     }
 
     /** A new or moved row with the key of the stored row that it equals, or else with a free key. */

@@ -330,7 +330,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     /** If the queues refuse the user or have no room, the item alone serves. */
     private boolean enqueueRecorded(Lock row, PrimaryKey key, Contention waiting) {
         try {
-            // A cycle through a driver of 0.3.0 shows only in the items.
+            // A cycle through a user whom the queues refuse shows only in the items.
             return enqueue(
                             List.of(new Lock(row.table(), null, LockMode.ROW_SHARE), row),
                             waiting,
@@ -412,7 +412,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         if (obstacle == null) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
-                    "LOCK TABLE needs Partita's engine of release 0.4.0 on every node; let each writer call pg_advisory_xact_lock instead");
+                    "LOCK TABLE needs Partita's engine ; let each writer call pg_advisory_xact_lock instead");
         } else if (obstacle == Obstacle.FULL) {
             throw new QueryException(
                     QueryErrorCode.LOCK_NOT_AVAILABLE, "the engine has no room for more locks; try again later");

@@ -3,7 +3,6 @@ package io.partita.planner.execute.write.transaction;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.RequestToken;
@@ -290,9 +289,7 @@ public final class AtomicStatement {
         } else if (CapacityWait.isBeyondCapacity(refusal)) {
             return "the table has too few write units at hand for one transaction";
         }
-        boolean isOlderNode = refusal.code() == ErrorCode.NOT_SUPPORTED
-                || refusal.refusalReason() == RefusalReason.NO_TRANSACTIONS_YET;
-        return isOlderNode ? "a node of an older release cannot commit it" : null;
+        return null;
     }
 
     /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a transaction that reads an earlier state from reading its rows by the columns of another time. The snapshot says which columns the rows
- * have. Without one, or at a server of release 0.3.0, those count with which the transaction first used the table. For one statement at a time.
+ * have. Without one, those count with which the transaction first used the table. For one statement at a time.
  */
 final class SeenLayouts {
     private final Map<String, SqlTable> first = new HashMap<>();

@@ -25,7 +25,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,7 +49,8 @@ final class SchemaRecordTest extends DoctoredDatabase {
 
     enum Product {
         SERVER,
-        OLDER_SERVER,
+        /** One before Amazon. */
+        CACHE_NODE,
         AMAZON,
         WITHOUT_TAGS
     }
@@ -59,7 +59,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         Answer unknown = Answer.error(400, "UnknownOperationException");
         endpoint.doctor(request -> switch (product) {
             case SERVER -> endpoint.forward(request);
-            case OLDER_SERVER -> request.operation().endsWith("Schema") ? unknown : endpoint.forward(request);
+            case CACHE_NODE -> asCacheNode(request);
             case AMAZON -> endpoint.forward(request).asAmazon();
             case WITHOUT_TAGS -> {
                 Answer plain = (request.operation().contains("Tag") ? unknown : endpoint.forward(request)).asAmazon();
@@ -70,7 +70,16 @@ final class SchemaRecordTest extends DoctoredDatabase {
                         false);
             }
         });
-        return connect(product == Product.SERVER || product == Product.OLDER_SERVER ? "//" : "dynamodb://");
+        return connect(product == Product.SERVER || product == Product.CACHE_NODE ? "//" : "dynamodb://");
+    }
+
+    private Answer asCacheNode(Request request) {
+        if (request.is("DescribeExtensions")) {
+            return Answer.json("{\"Tags\":[{\"Key\":\"FeatureLevel\",\"Value\":\"0\"}]}");
+        }
+        return request.operation().endsWith("Schema")
+                ? Answer.error(400, "UnknownOperationException")
+                : endpoint.forward(request);
     }
 
     private Function<Request, Answer> denying(Predicate<Request> isDenied) {
@@ -84,7 +93,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
                 .toList();
     }
 
-    /** The columns as a driver of release 0.2.0 reads them. */
+    /** The columns of the store, which the tags of the imitation show. */
     private List<String> columnsInTags() {
         return endpoint.store().describeTable("memo").definition().columns().stream()
                 .map(ColumnDefinition::name)
@@ -296,7 +305,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OLDER_SERVER")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CACHE_NODE")
     void commentsAreKept(Product product) throws SQLException {
         Connection first = client(product);
         run(first, CREATE);
@@ -318,49 +327,30 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     @Test
-    void anOlderServerRefusesWhatItsUpgradeWouldLose() throws SQLException {
-        Connection connection = client(Product.OLDER_SERVER);
+    void aCacheNodeRefusesWhatItsTagsWouldLose() throws SQLException {
+        Connection connection = client(Product.CACHE_NODE);
         run(connection, CREATE);
+
         assertThatThrownBy(() -> run(connection, "COMMENT ON TABLE memo IS 'x'"))
-                .hasMessageContaining("upgrade the server");
-        run(connection, "ALTER TABLE memo ADD COLUMN x DATE, RENAME TO note");
-        run(connection, "ALTER TABLE note DROP COLUMN n, RENAME TO memo");
+                .hasMessageContaining("connect to its upstream endpoint");
+        run(connection, "ALTER TABLE memo ADD COLUMN x DATE");
+        run(connection, "ALTER TABLE memo DROP COLUMN n");
         assertThat(columns(client(Product.SERVER))).containsExactly("id", "x");
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WITHOUT_TAGS")
-    void aChangeThroughTheTagsCounts(Product product) throws SQLException {
-        run(client(product), CREATE);
+    @Test
+    void theRecordCountsAndNotItsCopyInTheTags() throws SQLException {
+        run(client(Product.AMAZON), CREATE);
         List<ColumnDefinition> wider = new ArrayList<>(
                 endpoint.store().describeTable("memo").definition().columns());
-        wider.add(new ColumnDefinition("older", AttributeType.N, "INTEGER (NULL)"));
-        tag(ColumnTags.with(wider, Map.of()));
-        run(client(product), "ALTER TABLE memo ADD COLUMN newer INTEGER");
-        assertThat(columns(client(product)))
-                .containsExactly("id", "n", "older", "newer")
-                .isEqualTo(columnsInTags());
-    }
+        wider.add(new ColumnDefinition("tagged", AttributeType.N, "INTEGER (NULL)"));
 
-    /** Release 0.2.0 removes the surplus tags first, and rewrites the others after that. */
-    @Test
-    void aServerTakesTheDropColumnOfAnOlderDriver() throws SQLException {
-        Random random = new Random(1);
-        run(
-                client(Product.SERVER),
-                IntStream.range(0, 30)
-                        .mapToObj(i -> "c" + Long.toHexString(random.nextLong()) + " DATE")
-                        .collect(Collectors.joining(", ", "CREATE TABLE memo (id INTEGER PRIMARY KEY, ", ")")));
-        List<ColumnDefinition> all =
-                endpoint.store().describeTable("memo").definition().columns();
-        for (int count = all.size() - 1; count > 0; count--) {
-            Map<String, String> wanted = ColumnTags.with(all.subList(0, count), Map.of());
-            assertThat(send("UntagResource", ARN + ",\"TagKeys\":[\"" + ColumnTags.PREFIX + wanted.size() + "\"]")
-                            .status())
-                    .isEqualTo(200);
-            tag(wanted);
-            assertThat(columnsInTags()).hasSize(count);
-        }
+        tag(ColumnTags.with(wider, Map.of()));
+        run(client(Product.AMAZON), "ALTER TABLE memo ADD COLUMN declared INTEGER");
+
+        assertThat(columns(client(Product.AMAZON)))
+                .containsExactly("id", "n", "declared")
+                .isEqualTo(columnsInTags());
     }
 
     @Test
@@ -422,12 +412,10 @@ final class SchemaRecordTest extends DoctoredDatabase {
         endpoint.store()
                 .createTable(TableDefinition.of(
                         "memo", new KeySchema(new KeySchema.KeyAttribute("id", AttributeType.N), null)));
-        client(Product.OLDER_SERVER);
-        endpoint.doctor(request -> request.operation().endsWith("Schema")
-                ? Answer.error(400, "UnknownOperationException")
-                : request.is("ListTagsOfResource") && columnsInTags().isEmpty()
+        endpoint.doctor(
+                request -> request.is("ListTagsOfResource") && columnsInTags().isEmpty()
                         ? Answer.json("{\"Tags\":[{\"Key\":\"partita:columns:0\",\"Value\":\"abc\"}]}")
-                        : endpoint.forward(request));
+                        : asCacheNode(request));
         Connection connection = connect("//");
         assertThat(warning(connection, "DESCRIBE memo")).startsWith("01P20").contains("damaged");
         run(connection, ADD_SIZE);
@@ -444,7 +432,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
         run(narrow, "DROP TABLE memo");
 
-        // The permissions of release 0.2.0 are still enough for a table of this user.
+        // The permissions for tags are enough for a table of this user.
         run(narrow, CREATE);
         run(narrow, ADD_SIZE);
         assertThat(warning(narrow, "DESCRIBE memo")).isEmpty();

@@ -25,9 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
+import software.amazon.awssdk.services.dynamodb.model.BillingMode;
+import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
+import software.amazon.awssdk.services.dynamodb.model.KeyType;
+import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /** Jobs, journals, copies and samples are open only to the users of their tables. */
 @Tag("ci")
@@ -78,7 +82,11 @@ class DerivedRightsTest {
     private static synchronized Driver released() throws Exception {
         if (released == null) {
             released = new URLClassLoader(
-                            new URL[] {Path.of(ReleasedJar.of("0.5.0")).toUri().toURL()},
+                            new URL[] {
+                                Path.of(ReleasedJar.of(ReleasedJar.LAST))
+                                        .toUri()
+                                        .toURL()
+                            },
                             ClassLoader.getPlatformClassLoader())
                     .loadClass("io.partita.jdbc.PartitaDriver")
                     .asSubclass(Driver.class)
@@ -89,7 +97,7 @@ class DerivedRightsTest {
     }
 
     private static Connection connect(String user, String way, String prefix) throws Exception {
-        String properties = "dialect=postgresql&edition=2&tablePrefix=" + prefix + ".&execution=";
+        String properties = "dialect=postgresql&tablePrefix=" + prefix + ".&execution=";
         return way.equals("released")
                 ? released().connect(server.url(user, properties + "driver"), new Properties())
                 : server.connect(user, properties + way);
@@ -173,66 +181,63 @@ class DerivedRightsTest {
             assertThat(attempt(tenant, "UPSERT INTO partita_job_fix (\"position\", \"table\") VALUES (0, 'secret')"))
                     .startsWith(DENIED);
             assertThat(run(tenant, "SHOW JOBS")).contains("preparing");
-            if (way.equals("released")) {
-                assertThat(attempt(admin, "UPDATE /*+ JOB(fix) */ pay SET n = 0"))
-                        .startsWith(DENIED);
-                run(admin, "DROP JOB fix");
-            }
+
             assertThat(run(admin, "UPDATE /*+ JOB(fix) */ pay SET n = 0")).isEqualTo("#2");
             assertThat(attempt(tenant, "SHOW JOB fix")).startsWith(DENIED);
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "draft, journal, BEGIN; ALTER TABLE pay ADD note TEXT; UPDATE pay SET n = 30 - n; COMMIT",
-        "temporary, journal, BEGIN; CREATE TEMP TABLE w AS SELECT * FROM pay; COMMIT",
-        "key, next, ALTER TABLE pay ALTER id TYPE TEXT"
-    })
-    void theRowsOfAMigrationFollowTheirTable(String prefix, String kind, String script) throws Exception {
+    @Test
+    void theRowsOfAMigrationFollowTheirTable() throws Exception {
         List<String> answers = new ArrayList<>();
-        try (Connection admin = connect("admin", kind.equals("journal") ? "released" : "driver", prefix);
+        try (Connection admin = connect("admin", "driver", "key");
                 Statement migration = admin.createStatement()) {
             fill(admin, "pay");
 
             ProgressStages.follow(
                     migration,
                     stage -> server.sdk().listTablesPaginator().tableNames().stream()
-                            .filter(table -> table.startsWith(prefix + ".partita_" + kind))
-                            .forEach(table -> {
-                                for (String user : List.of("ann", "tenant", "barred")) {
-                                    try (DynamoDbClient sdk = server.sdkOf(user)) {
-                                        answers.add(String.valueOf(
-                                                catchThrowable(() -> sdk.scan(scan -> scan.tableName(table)))));
-                                        answers.add(String.valueOf(
-                                                catchThrowable(() -> sdk.deleteTable(drop -> drop.tableName(table)))));
-                                    }
-                                }
-                            }));
-            for (String sql : script.split("; ", -1)) {
-                migration.execute(sql);
-            }
+                            .filter(table -> table.startsWith("key.partita_next"))
+                            .forEach(table -> answers.addAll(answersToStrangers(table))));
+            migration.execute("ALTER TABLE pay ALTER id TYPE TEXT");
             assertThat(answers).isNotEmpty().allMatch(answer -> answer.contains("not authorized"));
             assertThat(run(admin, "SELECT SUM(n) FROM pay")).isEqualTo("30");
         }
     }
 
+    /** Release 0.5.0 may have left one, with the rows of any table. */
     @Test
-    void aJobOfTheReleasedDriverRestoresOnlyWhatFits() throws Exception {
-        try (Connection former = connect("ann", "released", "old");
-                Connection ann = connect("ann", "server", "old")) {
-            fill(former, "own");
-            run(
-                    former,
-                    "ALTER TABLE own ALTER n TYPE INT USING n + 1",
-                    "ALTER TABLE own ADD CONSTRAINT c CHECK (n > 0)",
-                    "DELETE /*+ JOB(gone) */ FROM own");
-            run(ann, "ALTER TABLE own DROP CONSTRAINT c", "ALTER TABLE own ADD CONSTRAINT c CHECK (n > 15)");
-            assertThat(run(ann, "UNDO JOB gone", "SELECT n FROM own")).isEqualTo("21");
-            assertThat(run(ann, "SHOW JOB gone")).contains("23514");
-            run(ann, "ALTER TABLE own ALTER n TYPE INT USING n * 100");
-            assertThat(attempt(ann, "UNDO JOB gone")).startsWith("!55000");
+    void aJournalNeedsTheRightsOnEveryTable() throws Exception {
+        String journal = "left.partita_journal_0123abcd";
+        try (Connection admin = connect("admin", "driver", "left")) {
+            fill(admin, "pay");
+            server.sdk()
+                    .createTable(table -> table.tableName(journal)
+                            .billingMode(BillingMode.PAY_PER_REQUEST)
+                            .attributeDefinitions(AttributeDefinition.builder()
+                                    .attributeName("position")
+                                    .attributeType(ScalarAttributeType.N)
+                                    .build())
+                            .keySchema(KeySchemaElement.builder()
+                                    .attributeName("position")
+                                    .keyType(KeyType.HASH)
+                                    .build()));
+
+            assertThat(answersToStrangers(journal)).allMatch(answer -> answer.contains("not authorized"));
+            assertThat(server.sdk().scan(scan -> scan.tableName(journal)).count())
+                    .isZero();
         }
+    }
+
+    private static List<String> answersToStrangers(String table) {
+        List<String> answers = new ArrayList<>();
+        for (String user : List.of("ann", "tenant", "barred")) {
+            try (DynamoDbClient sdk = server.sdkOf(user)) {
+                answers.add(String.valueOf(catchThrowable(() -> sdk.scan(scan -> scan.tableName(table)))));
+                answers.add(String.valueOf(catchThrowable(() -> sdk.deleteTable(drop -> drop.tableName(table)))));
+            }
+        }
+        return answers;
     }
 
     @Test

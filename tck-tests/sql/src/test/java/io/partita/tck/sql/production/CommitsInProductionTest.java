@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class CommitsInProductionTest {
     private static final int ROWS = 1_200;
-    private static final String SETTINGS = "&dialect=postgresql&edition=2";
+    private static final String SETTINGS = "&dialect=postgresql";
 
     @TempDir
     private Path folder;
@@ -159,36 +159,43 @@ class CommitsInProductionTest {
         }
     }
 
+    /** Starts a server on the data and the archive of a server of 0.5.0. {@code left-by-0.5.0.sql} has filled them. */
+    private Production onDataOfOlderRelease() throws Exception {
+        Process tar = new ProcessBuilder(
+                        "tar", "-xzf", "src/test/resources/production/left-by-0.5.0.tgz", "-C", folder.toString())
+                .inheritIO()
+                .start();
+        assertThat(tar.waitFor()).isZero();
+        return new Production(folder, 1);
+    }
+
     @Test
     void tablesThatAnOlderReleaseLeftStuckComeBack() throws Exception {
-        try (Production production = new Production(folder, 1);
-                Tenant tenant = production.newDatabase()) {
-            production.restart("0.5.0");
-            try (Connection client = DriverManager.getConnection(tenant.urlOfPort())) {
-                Answers.run(
-                        client,
-                        "CREATE TABLE docs (id INT PRIMARY KEY, b TEXT, n INT)",
-                        "INSERT INTO docs VALUES (1, repeat('x', 409590), NULL), (2, 'small', 1)",
-                        "CREATE TABLE rates (id INT PRIMARY KEY) WITH (pitr = true)",
-                        "INSERT INTO rates VALUES (1)");
-                assertThat(Answers.attempt(client, "ALTER TABLE docs ALTER n TYPE TEXT, ADD state TEXT DEFAULT 'new'"))
-                        .contains("is committed");
-                Answers.run(client, "BEGIN", "TRUNCATE rates");
-                new Thread(() -> Answers.attempt(client, "COMMIT")).start();
-                // The only item of the journal is the verdict.
-                Eventually.holds(() -> assertThat(tenant.store().listTables())
-                        .anyMatch(table -> table.startsWith(SystemTable.JOURNAL)
-                                && !tenant.items(table).isEmpty()));
-                production.restart();
-            }
+        try (Production production = onDataOfOlderRelease();
+                Tenant tenant = new Tenant(production, "app1")) {
             awaitEnd(tenant, "rates");
             awaitEnd(tenant, "docs");
+            assertThat(tenant.store().listTables()).noneMatch(table -> table.startsWith(SystemTable.JOURNAL));
             try (Connection client = DriverManager.getConnection(tenant.urlOfPort())) {
                 assertThat(Answers.run(client, "INSERT INTO rates VALUES (2)", "SELECT * FROM rates"))
                         .isEqualTo("2");
                 assertThat(Answers.run(client, "SELECT length(b), n, state FROM docs ORDER BY id"))
                         .isEqualTo("409590 null null 5 1 new");
             }
+        }
+    }
+
+    @Test
+    void aJobOfAnOlderReleaseRestoresOnlyWhatFits() throws Exception {
+        try (Production production = onDataOfOlderRelease();
+                Tenant tenant = new Tenant(production, "app1");
+                Connection client = DriverManager.getConnection(tenant.url() + SETTINGS)) {
+            Answers.run(client, "ALTER TABLE own DROP CONSTRAINT c", "ALTER TABLE own ADD CONSTRAINT c CHECK (n > 15)");
+            assertThat(Answers.run(client, "UNDO JOB gone", "SELECT n FROM own"))
+                    .isEqualTo("21");
+            assertThat(Answers.run(client, "SHOW JOB gone")).contains("23514");
+            Answers.run(client, "ALTER TABLE own ALTER n TYPE INT USING n * 100");
+            assertThat(Answers.attempt(client, "UNDO JOB gone")).startsWith("!55000");
         }
     }
 }

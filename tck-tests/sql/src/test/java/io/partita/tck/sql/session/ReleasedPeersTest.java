@@ -4,15 +4,17 @@ import static io.partita.tck.sql.session.Sql.run;
 import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.session.SessionDialler;
+import io.partita.engine.api.session.SessionFrame;
+import io.partita.engine.api.session.SessionLink;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
-import io.partita.tck.fixtures.Eventually;
+import io.partita.session.wire.Messages;
+import io.partita.session.wire.Protocol;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import io.partita.tck.fixtures.ServingProcess;
-import io.partita.tck.sql.preservation.ProgressStages;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -20,12 +22,10 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,52 +45,21 @@ class ReleasedPeersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void bothDriversHaveSessions(boolean isServerReleased) throws Exception {
-        meet(ReleasedJar.LAST, isServerReleased, (released, url) -> {
+        meet(isServerReleased, (released, url) -> {
             for (String execution : List.of("server", "driver")) {
                 work(released, url + "&execution=" + execution + "&tablePrefix=first_" + execution);
-                work(
-                        released,
-                        url + "&edition=2&dialect=postgresql&execution=" + execution + "&tablePrefix=second_"
-                                + execution);
+                work(released, url + "&dialect=postgresql&execution=" + execution + "&tablePrefix=second_" + execution);
             }
-        });
-    }
-
-    @Tag("extended")
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aReleaseWithoutEditionsHasSessions(boolean isServerReleased) throws Exception {
-        meet("0.4.0", isServerReleased, (released, url) -> {
-            work(released, url + "&execution=server");
-            work(released, url + "&execution=server&dialect=postgresql&tablePrefix=pg_");
-            work(released, url + "&execution=driver&tablePrefix=far_");
-            // The released server does not know this option, so it must not get such statements.
-            try (Connection newer = DriverManager.getConnection(url + "&edition=2")) {
-                run(newer, "ALTER TABLE ours DROP COLUMN n, ADD COLUMN n INT DEFAULT 5");
-                assertThat(run(newer, "SELECT n FROM ours")).isEqualTo("5 5");
-            }
-        });
-    }
-
-    @Tag("extended")
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aReleaseWithoutSessionsWorksWithTheDefaults(boolean isServerReleased) throws Exception {
-        meet("0.3.0", isServerReleased, (released, url) -> {
-            work(released, url);
-            assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
-                            .close()))
-                    .isEqualTo(isServerReleased ? "08001" : "done");
         });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void eachDriverHasDraftsAtTheOtherServer(boolean isServerReleased) throws Exception {
-        meet(ReleasedJar.LAST, isServerReleased, (released, url) -> {
+        meet(isServerReleased, (released, url) -> {
             int prefix = 0;
             for (String way : List.of("execution=server", "execution=driver", "cache=true&consistentReads=false")) {
-                String own = url + "&edition=2&tablePrefix=p" + ++prefix + "_&" + way;
+                String own = url + "&tablePrefix=p" + ++prefix + "_&" + way;
                 try (Connection client =
                         isServerReleased ? DriverManager.getConnection(own) : released.connect(own, new Properties())) {
                     run(client, "CREATE TABLE bids (id INT PRIMARY KEY, price INT)", "INSERT INTO bids VALUES (1, 1)");
@@ -120,38 +89,41 @@ class ReleasedPeersTest {
         });
     }
 
-    /** The released driver stalls after its verdict, until the server has done the rest. */
-    @Test
-    void aServerFinishesTheJournalOfAReleasedDriver() throws Exception {
-        meet("0.5.0", false, (released, url) -> {
-            try (Connection former = released.connect(url + "&edition=2&execution=driver", new Properties());
-                    Statement commit = former.createStatement();
-                    StoreLease store = SharedStores.OF_THIS_JVM.lease(
+    /** The release still has the revisions of 0.4.0 and 0.5.0, so it reads the reply as their drivers do. */
+    @ParameterizedTest
+    @ValueSource(strings = {"partita-session/2-8f026b5d-3614-38d7-876e-c3025f757909", "partita-session/3"})
+    void aSessionOfAnOlderDriverIsRefusedByName(String protocol) throws Exception {
+        meet(false, (released, url) -> {
+            try (StoreLease store = SharedStores.OF_THIS_JVM.lease(
                             ConnectionUrl.parse(url, new Properties()).target());
-                    Connection current = DriverManager.getConnection(url)) {
-                run(
-                        former,
-                        "CREATE TABLE bids (id INT PRIMARY KEY)",
-                        "BEGIN",
-                        "ALTER TABLE bids ADD price INT",
-                        "INSERT INTO bids SELECT n, 1 FROM generate_series(1, 1200) g (n)");
-
-                List<String> sums = new ArrayList<>();
-                ProgressStages.follow(commit, stage -> {
-                    if (stage.equals("committing") && sums.isEmpty()) {
-                        Eventually.holds(() -> assertThat(store.items().listTables())
-                                .noneMatch(table -> table.startsWith(SystemTable.JOURNAL)));
-                        sums.add(run(current, "SELECT SUM(price) FROM bids"));
-                    }
-                });
-                commit.execute("COMMIT");
-                assertThat(sums).containsExactly("1200");
+                    SessionLink link = ((SessionDialler) store.items()).dial(protocol, "")) {
+                SessionFrame reply = link.receive(60_000);
+                assertThat(reply.type()).isEqualTo(Messages.REPLY);
+                assertThat(read(released.getClass().getClassLoader(), protocol, reply))
+                        .contains("code=NOT_SUPPORTED", "upgrade the driver to 0.6.0");
+                assertThat(link.receive(60_000).type()).isEqualTo(Messages.FAREWELL);
             }
         });
     }
 
-    private void meet(String version, boolean isServerReleased, Meeting meeting) throws Exception {
-        String jar = ReleasedJar.of(version);
+    private static String read(ClassLoader release, String protocol, SessionFrame reply)
+            throws ReflectiveOperationException {
+        Class<?> protocols = release.loadClass(Protocol.class.getName());
+        Class<?> frames = release.loadClass(SessionFrame.class.getName());
+        Object revision =
+                ((Optional<?>) protocols.getMethod("named", String.class).invoke(null, protocol)).orElseThrow();
+        Object messages = release.loadClass(Messages.class.getName())
+                .getConstructor(protocols)
+                .newInstance(revision);
+        Object frame = frames.getConstructor(byte.class, byte[].class).newInstance(reply.type(), reply.body());
+        return messages.getClass()
+                .getMethod("reply", frames)
+                .invoke(messages, frame)
+                .toString();
+    }
+
+    private void meet(boolean isServerReleased, Meeting meeting) throws Exception {
+        String jar = ReleasedJar.of(ReleasedJar.LAST);
         // It stays open, because the threads of a driver outlive its connections.
         ClassLoader release =
                 new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
@@ -164,7 +136,8 @@ class ReleasedPeersTest {
             (isServerReleased ? server.of(jar) : server)
                     .start("-XX:TieredStopAtLevel=1")
                     .awaitReady();
-            meeting.run(released, server.url() + "?silenceTimeout=60");
+            // The released driver follows a server of this build without a setting.
+            meeting.run(released, server.url() + "?silenceTimeout=60" + (isServerReleased ? "&edition=3" : ""));
         }
     }
 
