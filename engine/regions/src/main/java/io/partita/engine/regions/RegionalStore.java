@@ -9,7 +9,7 @@ import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
-import io.partita.engine.partitions.routing.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
 import io.partita.engine.regions.link.LinkCheckpoint;
 import io.partita.engine.regions.link.RegionParts;
 import io.partita.engine.regions.message.Peers;

@@ -16,7 +16,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.archive.TimedNames;
-import io.partita.engine.partitions.routing.DraftRecovery;
+import io.partita.engine.partitions.routing.draft.DraftRecovery;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;

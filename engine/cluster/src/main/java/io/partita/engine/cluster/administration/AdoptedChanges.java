@@ -8,8 +8,8 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
-import io.partita.engine.partitions.routing.CatalogChanges;
-import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.util.function.Supplier;
 
 /**

@@ -19,7 +19,7 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
-import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

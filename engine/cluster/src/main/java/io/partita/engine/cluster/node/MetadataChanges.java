@@ -9,8 +9,8 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
-import io.partita.engine.partitions.routing.CatalogChanges;
-import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.time.Duration;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.cluster.replicaset.Waiting;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
-import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.time.Duration;
 
 /**

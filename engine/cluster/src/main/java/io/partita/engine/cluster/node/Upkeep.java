@@ -3,7 +3,7 @@ package io.partita.engine.cluster.node;
 import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.partition.Replica;
-import io.partita.engine.partitions.routing.DraftRecovery;
+import io.partita.engine.partitions.routing.draft.DraftRecovery;
 import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;

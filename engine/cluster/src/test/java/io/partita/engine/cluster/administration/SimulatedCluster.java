@@ -17,7 +17,7 @@ import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import io.partita.engine.partitions.routing.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

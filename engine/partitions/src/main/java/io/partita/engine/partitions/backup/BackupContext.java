@@ -6,7 +6,7 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.load.job.JobContext;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
-import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.snapshot.Cut;
 import java.time.Duration;
 import java.util.Collection;
 

@@ -15,7 +15,7 @@ import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.journals.JournalPage;
-import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.snapshot.Cut;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -19,7 +19,7 @@ import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.load.job.JobRunner;
-import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.snapshot.Cut;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

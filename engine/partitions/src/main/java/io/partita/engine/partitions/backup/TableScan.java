@@ -11,7 +11,7 @@ import io.partita.engine.partitions.archive.SegmentWriter;
 import io.partita.engine.partitions.archive.VersionCursor;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Journal;
-import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.snapshot.Cut;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Objects;

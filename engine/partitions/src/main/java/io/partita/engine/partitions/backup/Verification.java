@@ -12,7 +12,7 @@ import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.archive.VersionCursor;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.snapshot.Cut;
 import java.util.List;
 import java.util.Objects;
 

@@ -2,9 +2,9 @@ package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import io.partita.engine.partitions.routing.CatalogChanges;
-import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.TableControl;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.IntUnaryOperator;

@@ -12,7 +12,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import io.partita.engine.partitions.routing.DraftRecovery;
+import io.partita.engine.partitions.routing.draft.DraftRecovery;
 import io.partita.engine.storage.OrderedStore;
 import java.util.List;
 import java.util.function.Supplier;

@@ -15,6 +15,7 @@ import io.partita.engine.partitions.partition.pages.BucketMerge;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.routing.snapshot.SnapshotReads;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -29,6 +29,8 @@ import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

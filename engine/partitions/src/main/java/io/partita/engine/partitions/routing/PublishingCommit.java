@@ -15,6 +15,8 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import io.partita.engine.partitions.routing.draft.DraftRecords;
+import io.partita.engine.partitions.routing.draft.Drafts;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -8,6 +8,7 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -10,6 +10,7 @@ import io.partita.engine.partitions.lock.LockRouter;
 import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.util.List;
 import java.util.Objects;

@@ -9,6 +9,8 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

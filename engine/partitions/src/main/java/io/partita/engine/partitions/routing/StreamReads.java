@@ -17,6 +17,8 @@ import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.draft.Drafts;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

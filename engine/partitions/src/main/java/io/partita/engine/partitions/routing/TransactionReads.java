@@ -18,6 +18,8 @@ import io.partita.engine.partitions.command.Result.ReadTogether;
 import io.partita.engine.partitions.command.TransactionCommand.ReadItems;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.Tables;
+import io.partita.engine.partitions.routing.units.CapacityUnits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,6 +12,8 @@ import io.partita.engine.api.table.VectorIndex;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.partition.vectors.RangeSearch;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,8 @@
  * made of them, answers of several partitions are put together, and consumed capacity is counted. A request to
  * change a table becomes a change of the catalog.
  *
- * <p>Start at {@link io.partita.engine.partitions.routing.RoutedStore}.
+ * <p>Start at {@link io.partita.engine.partitions.routing.RoutedStore}. The packages below this one find tables, count units, write single items,
+ * and keep snapshots and drafts.
  */
 @NullMarked
 package io.partita.engine.partitions.routing;

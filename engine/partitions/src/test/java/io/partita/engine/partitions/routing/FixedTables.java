@@ -4,6 +4,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.lookup.CatalogChanges;
+import io.partita.engine.partitions.routing.lookup.CatalogSource;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.security.SecureRandom;
 import java.time.InstantSource;
