@@ -45,7 +45,7 @@ public final class Trigger {
                 store,
                 options.table() + "/" + options.name(),
                 AttributeValue.of(UUID.randomUUID().toString()));
-        this.lease = new TriggerLease(item, attempts.clock(), nanoTime);
+        this.lease = new TriggerLease(item, nanoTime);
         this.delivery = new Delivery(target, options, attempts);
     }
 

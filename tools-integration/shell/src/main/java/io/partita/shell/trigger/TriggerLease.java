@@ -9,7 +9,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lease.Leases;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,19 +20,17 @@ final class TriggerLease {
 
     static final Duration RENEWAL = LENGTH.dividedBy(3);
 
-    /** The heartbeat. It is a date, because a process of release 0.3.0 compares it with its own. */
+    /** The attribute of the heartbeat. Other processes only watch whether it changes. */
     private static final String EXPIRES = "expires";
 
     private final OwnedItem item;
-    private final InstantSource clock;
     private final LongSupplier nanoTime;
     private final Leases<String> leases;
     private long heartbeat;
     private long renewedAt;
 
-    TriggerLease(OwnedItem item, InstantSource clock, LongSupplier nanoTime) {
+    TriggerLease(OwnedItem item, LongSupplier nanoTime) {
         this.item = item;
-        this.clock = clock;
         this.nanoTime = nanoTime;
         this.leases = new Leases<>(nanoTime);
     }
@@ -78,7 +75,7 @@ final class TriggerLease {
     }
 
     private Update.Action beat() {
-        heartbeat = Math.max(heartbeat + 1, clock.millis() + LENGTH.toMillis());
+        heartbeat++;
         return OwnedItem.set(EXPIRES, AttributeValue.of(heartbeat));
     }
 }

@@ -12,8 +12,6 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class TriggerLeaseTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -30,11 +28,10 @@ final class TriggerLeaseTest {
         return new OwnedItem(store, "orders/a", AttributeValue.of(owner));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {-3_600, 3_600})
-    void onlySilenceEndsALeaseWhateverTheDates(int secondsAhead) {
-        TriggerLease first = new TriggerLease(item("first"), () -> NOON, () -> nanos);
-        TriggerLease second = new TriggerLease(item("second"), () -> NOON.plusSeconds(secondsAhead), () -> nanos);
+    @Test
+    void onlySilenceEndsALease() {
+        TriggerLease first = new TriggerLease(item("first"), () -> nanos);
+        TriggerLease second = new TriggerLease(item("second"), () -> nanos);
         assertThat(first.take()).isNotNull();
         for (int i = 0; i < 10; i++) {
             nanos += TriggerLease.RENEWAL.toNanos();
