@@ -135,7 +135,7 @@ class TransferTest {
     void springTellsAConflictByTheManager() throws Exception {
         // With locks, the second writer would wait, and no commit would fail.
         pool.close();
-        pool = PooledTransfer.pool(pool.getJdbcUrl() + "&writeLocks=false");
+        pool = PooledTransfer.pool(pool.getJdbcUrl() + "?writeLocks=false");
         assertThatThrownBy(() -> conflict(new JdbcTransactionManager(pool)))
                 .isInstanceOf(ConcurrencyFailureException.class);
         assertThatThrownBy(() -> conflict(new DataSourceTransactionManager(pool)))

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Scripts that end between BEGIN and COMMIT. */
+/** Scripts that end between BEGIN and COMMIT, where Flyway runs with auto-commit because no rollback undoes a definition. */
 class OpenTransactionsTest {
-    private final String url = "jdbc:partita:mem:" + UUID.randomUUID();
+    private final String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?limits=amazon";
 
     @TempDir
     Path scripts;
@@ -28,7 +28,8 @@ class OpenTransactionsTest {
     private Flyway endingWith(String end) throws IOException {
         Files.writeString(
                 scripts.resolve("V1__step.sql"),
-                "CREATE TABLE IF NOT EXISTS notes (id SERIAL);\nBEGIN;\nINSERT INTO notes (n) VALUES (1);\n" + end);
+                "CREATE TABLE IF NOT EXISTS notes (id SERIAL PRIMARY KEY, n INT);\nBEGIN;\nINSERT INTO notes (n) VALUES (1);\n"
+                        + end);
         return Flyway.configure()
                 .dataSource(url, null, null)
                 .locations("filesystem:" + scripts)
