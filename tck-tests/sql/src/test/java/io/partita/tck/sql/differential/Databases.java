@@ -26,14 +26,13 @@ final class Databases implements AutoCloseable {
         this.reference = reference;
     }
 
-    /** About half of the databases have so little memory that their statements use temporary files. A third have no push-down, and nearly half have edition 3. */
+    /** About half of the databases have so little memory that their statements use temporary files. A third have no push-down. */
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
         int hash = tables.get(0).ours().hashCode();
         Connection ours = filled(
                 tables,
-                (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0) + "&dialect=" + judge.dialect()
-                        + (hash % 7 % 2 == 0 ? "" : "&edition=3"));
+                (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0) + "&dialect=" + judge.dialect());
         for (RandomTable table : tables) {
 
             execute(reference, List.of(table.definition(judge)));

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Computed columns keep their types. The results are those of PostgreSQL 15. */
 class ComputedTypesTest {
-    private static Client client(int edition) throws SQLException {
-        return new Client("jdbc:partita:mem:?dialect=postgresql&timeZone=UTC&edition=" + edition).script("""
+    private static Client client() throws SQLException {
+        return new Client("jdbc:partita:mem:?dialect=postgresql&timeZone=UTC").script("""
                 CREATE TABLE t (id INT PRIMARY KEY, u UUID, n INT)
                 INSERT INTO t VALUES (1, 'a0000000-0000-4000-8000-00000000000b', 2), (2, NULL, 2)""");
     }
@@ -30,14 +30,12 @@ class ComputedTypesTest {
                 "SELECT NULLIF(u, NULL) FROM t"
             })
     void aComputedUuidEqualsEachOfItsSpellings(String query) throws SQLException {
-        for (int edition = 2; edition <= 3; edition++) {
-            try (Client client = client(edition)) {
-                assertThat(client.run("SELECT count(*) FROM (" + query
-                                + ") q (u) WHERE u = 'A000000000004000800000000000000B'"))
-                        .containsExactly("1");
-                try (ResultSet rows = client.statement().executeQuery(query)) {
-                    assertThat(rows.getMetaData().getColumnTypeName(1)).isEqualTo(edition < 3 ? "text" : "uuid");
-                }
+        try (Client client = client()) {
+            assertThat(client.run(
+                            "SELECT count(*) FROM (" + query + ") q (u) WHERE u = 'A000000000004000800000000000000B'"))
+                    .containsExactly("1");
+            try (ResultSet rows = client.statement().executeQuery(query)) {
+                assertThat(rows.getMetaData().getColumnTypeName(1)).isEqualTo("uuid");
             }
         }
     }
@@ -61,14 +59,14 @@ class ComputedTypesTest {
             SELECT generate_series(1, n) AS g FROM t GROUP BY g ORDER BY 1 | 1, 2
             """)
     void literalsTimesAndSeries(String query, String rows) throws SQLException {
-        try (Client client = client(3)) {
+        try (Client client = client()) {
             assertThat(String.join(", ", client.run(query))).isEqualTo(rows);
         }
     }
 
     @Test
     void aDefaultThatIsTooLargeFailsOnlyWhereItIsUsed() throws SQLException {
-        try (Client client = client(3)) {
+        try (Client client = client()) {
             client.run("CREATE TABLE d (id INT PRIMARY KEY, c VARCHAR(2) DEFAULT 'abc')");
             assertThat(client.statement().getWarnings().getSQLState()).isEqualTo("01P12");
             assertThat(client.run("INSERT INTO d VALUES (1, 'ab') RETURNING c")).containsExactly("ab");

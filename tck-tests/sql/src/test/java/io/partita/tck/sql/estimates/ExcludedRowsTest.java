@@ -31,7 +31,7 @@ class ExcludedRowsTest {
 
     @BeforeAll
     static void fill() throws SQLException {
-        CLIENTS.add(new Client("jdbc:partita:mem:?dialect=postgresql&edition=2").script(TABLES));
+        CLIENTS.add(new Client("jdbc:partita:mem:?dialect=postgresql").script(TABLES));
         CLIENTS.add(new Client("jdbc:partita:mem:")
                 .script(TABLES.replace("g / 10", "DIV(g, 10)")
                         .replace(

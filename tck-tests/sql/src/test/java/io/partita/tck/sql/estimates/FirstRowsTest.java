@@ -34,7 +34,7 @@ class FirstRowsTest {
 
     @Test
     void anExistenceCheckReadsOnlyTheBeginningOfEachCollection() throws SQLException {
-        try (Client client = new Client(URL + "&edition=3")) {
+        try (Client client = new Client(URL)) {
             client.script("""
                     CREATE TABLE views (reader INT, n INT, PRIMARY KEY (reader, n))
                     INSERT INTO views SELECT g % 4 + 1, g FROM GENERATE_SERIES(1, 4000) g

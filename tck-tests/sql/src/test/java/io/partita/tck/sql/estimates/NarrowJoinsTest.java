@@ -14,8 +14,7 @@ final class NarrowJoinsTest {
     private static final String JOIN = "SELECT v.at FROM people p JOIN visits v ON v.person = p.id";
     private static final String INDEX = "CREATE INDEX ON visits (person)";
 
-    private final Client client =
-            new Client("jdbc:partita:mem:?edition=3").script("""
+    private final Client client = new Client("jdbc:partita:mem:").script("""
             CREATE TABLE people (id INT PRIMARY KEY, mail TEXT UNIQUE, name TEXT, team INT)
             CREATE TABLE visits (id INT PRIMARY KEY, person INT, at INT)
             INSERT INTO people SELECT n, 'u' || n, 'n' || n, MOD(n, 2) FROM GENERATE_SERIES(1, 600) n

@@ -2,7 +2,7 @@ package io.partita.tck.sql.estimates;
 
 /** Buyers, their sales and the lines of those, with indexes on all that joins them. */
 final class Shop {
-    static final String PROPERTIES = "dialect=postgresql&edition=2";
+    static final String PROPERTIES = "dialect=postgresql";
 
     static final String SCRIPT = """
             CREATE TABLE buyer (id INT PRIMARY KEY, mail VARCHAR(40) UNIQUE)

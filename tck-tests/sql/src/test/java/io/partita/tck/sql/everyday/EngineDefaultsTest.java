@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What edition 3 does without further properties. */
+/** What a connection to Partita's engine does without further properties. */
 class EngineDefaultsTest {
     private static Connection connect(String properties) throws SQLException {
-        return DriverManager.getConnection("jdbc:partita:mem:?edition=3" + properties);
+        return DriverManager.getConnection("jdbc:partita:mem:" + properties.replaceFirst("&", "?"));
     }
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class EngineDefaultsTest {
         "&scanLimitUnits=5, true true reject 5",
         "&consistentReads=false&writeLocks=false&scanPolicy=reject, false false reject 10000"
     })
-    void aPropertyGoesBeforeTheEdition(String properties, String expected) throws SQLException {
+    void aPropertyGoesBeforeTheDefault(String properties, String expected) throws SQLException {
         try (Connection connection = connect(properties)) {
             StringJoiner values = new StringJoiner(" ");
             for (ConnectionProperty property : List.of(
@@ -141,23 +141,20 @@ class EngineDefaultsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, 3", "3, 2"})
-    void anIndexOfASumServesBothEditions(int creator, int reader) throws SQLException {
+    @Test
+    void anIndexOfASumServesItsQueries() throws SQLException {
         try (Connection connection = connect("")) {
             Answers.run(
                     connection,
-                    "SET edition = " + creator,
                     "CREATE TABLE pairs (id INT PRIMARY KEY, a INT, b INT)",
-                    "CREATE INDEX ON pairs ((a + b))",
-                    "SET edition = " + reader);
+                    "CREATE INDEX ON pairs ((a + b))");
             assertThat(Answers.attempt(connection, "EXPLAIN SELECT id FROM pairs WHERE a + b = 3"))
                     .contains("IndexQuery pairs.");
         }
     }
 
     @Test
-    void aJobKeepsTheMeaningOfItsEdition() throws SQLException {
+    void aJobWritesADecimalWithItsScale() throws SQLException {
         try (Connection connection = connect("")) {
             String job = "UPDATE /*+ JOB(labels) */ bills SET label = 'EUR ' || fee";
             Answers.run(
@@ -165,9 +162,7 @@ class EngineDefaultsTest {
                     "CREATE TABLE bills (id INT PRIMARY KEY, fee DECIMAL(6, 2), label TEXT)",
                     "INSERT INTO bills VALUES (1, 2.5, NULL)",
                     job,
-                    job,
-                    "SET edition = 2");
-            assertThat(Answers.attempt(connection, job)).startsWith("!42710");
+                    job);
             assertThat(Answers.attempt(connection, "SELECT label FROM bills")).isEqualTo("EUR 2.50");
         }
     }
@@ -193,20 +188,19 @@ class EngineDefaultsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
-        edition=3; edition=2; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
-        edition=3; edition=1; x TEXT GENERATED ALWAYS AS (CAST(fee * id AS TEXT)) STORED; !2BP01
-        edition=3; edition=2; x TEXT GENERATED ALWAYS AS (CASE WHEN id > 0 THEN CONCAT(fee, 'E') END) STORED; !2BP01
-        edition=3; edition=2; CHECK (LENGTH('' || fee) < 5); !23514
-        edition=2&dialect=postgresql; edition=2; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
-        edition=2; edition=3; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; #0
-        edition=2&dialect=postgresql; edition=2&dialect=postgresql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
-        edition=2&dialect=postgresql; edition=3; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
-        edition=1&dialect=postgresql; edition=1; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee / id, 1) + ABS(-fee) % 2) STORED; #0
-        edition=1&dialect=postgresql; edition=1; x DECIMAL(9, 2) GENERATED ALWAYS AS (CASE WHEN fee IN (1, 2) OR fee > id / 2 THEN COALESCE(fee, 0) * 1.10 ELSE GREATEST(fee, 1)::INT END) STORED; #0
+        sql; sql; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
+        sql; sql; x TEXT GENERATED ALWAYS AS (CAST(fee * id AS TEXT)) STORED; !2BP01
+        sql; sql; x TEXT GENERATED ALWAYS AS (CASE WHEN id > 0 THEN CONCAT(fee, 'E') END) STORED; !2BP01
+        sql; sql; CHECK (LENGTH('' || fee) < 5); !23514
+        postgresql; sql; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
+        postgresql; postgresql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
+        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
+        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee / id, 1) + ABS(-fee) % 2) STORED; #0
+        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (CASE WHEN fee IN (1, 2) OR fee > id / 2 THEN COALESCE(fee, 0) * 1.10 ELSE GREATEST(fee, 1)::INT END) STORED; #0
         """)
     void theRuleDecidesWhetherAWiderScaleChangesIt(String creating, String altering, String rule, String outcome)
             throws SQLException {
-        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?";
+        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?dialect=";
         try (Connection creator = DriverManager.getConnection(url + creating);
                 Connection other = DriverManager.getConnection(url + altering)) {
             Answers.run(
@@ -215,36 +209,6 @@ class EngineDefaultsTest {
                     "INSERT INTO bills (id, fee) VALUES (1, 2.5)");
             assertThat(Answers.attempt(other, "ALTER TABLE bills ALTER fee TYPE DECIMAL(7, 3)"))
                     .startsWith(outcome);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-        SELECT id, rare FROM plain; 1 null
-        SELECT * FROM plain WHERE rare IS NULL; 1 null
-        SELECT * FROM joined; 1 null
-        SELECT n FROM counted; 0
-        SELECT rare FROM newer; null
-        DELETE FROM things WHERE id IN (SELECT n FROM counted); !42703
-        SELECT rare FROM things; !42703
-        SELECT t.rare FROM plain p JOIN things t ON t.id = p.id; !42703
-        SELECT other FROM whole; !42703
-        CREATE VIEW wrong AS SELECT rare FROM things; !42703
-        """)
-    void aViewKeepsTheNamesOfItsEdition(String statement, String outcome) throws SQLException {
-        try (Connection connection = connect("")) {
-            Answers.run(
-                    connection,
-                    "SET edition = 2",
-                    "CREATE TABLE things (id INT PRIMARY KEY)",
-                    "INSERT INTO things VALUES (1)",
-                    "CREATE VIEW plain AS SELECT id, rare FROM things",
-                    "CREATE VIEW whole AS SELECT * FROM things",
-                    "CREATE VIEW joined AS SELECT a.id, b.rare.part FROM things a JOIN things b ON a.id = b.id",
-                    "CREATE VIEW counted AS SELECT COUNT(rare) AS n FROM things",
-                    "SET edition = 3",
-                    "CREATE VIEW newer AS SELECT rare FROM plain");
-            assertThat(Answers.attempt(connection, statement)).startsWith(outcome);
         }
     }
 }

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In edition 3, a value of the wrong type is refused although a parameter is involved. */
+/** On a SQL table, a value of the wrong type is refused although a parameter is involved. */
 final class ParameterTypesTest {
     private static final LocalDateTime TIME = LocalDateTime.parse("2024-05-01T09:30:00");
 
-    private final Connection connection = DriverManager.getConnection("jdbc:partita:mem:?edition=3");
+    private final Connection connection = DriverManager.getConnection("jdbc:partita:mem:");
 
     ParameterTypesTest() throws SQLException {
         try (Statement statement = connection.createStatement()) {

@@ -41,7 +41,7 @@ class PeersTest {
                 new Club(server.connect("")),
                 new Club(DriverManager.getConnection("jdbc:h2:mem:")),
                 new Club(DriverManager.getConnection("jdbc:duckdb:", offline)));
-        partita = new Club(DriverManager.getConnection("jdbc:partita:mem:?edition=3"));
+        partita = new Club(DriverManager.getConnection("jdbc:partita:mem:"));
     }
 
     @AfterAll

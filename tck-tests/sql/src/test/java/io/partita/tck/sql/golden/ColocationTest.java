@@ -216,7 +216,7 @@ class ColocationTest {
 
     private static Connection connect(int node, String properties) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:partita://" + cluster.open().split("//|,", -1)[node + 1] + "?edition=3" + properties,
+                "jdbc:partita://" + cluster.open().split("//|,", -1)[node + 1] + properties.replaceFirst("&", "?"),
                 "any",
                 "any");
     }

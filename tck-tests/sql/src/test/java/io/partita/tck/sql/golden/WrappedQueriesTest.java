@@ -92,8 +92,6 @@ class WrappedQueriesTest {
                 answer.plan().map(plan -> plan.contains("consistent: ")),
                 answer.warnings().stream()
                         .map(warning -> warning.substring(0, 5))
-                        // A connection hears of another edition's meaning only once.
-                        .filter(state -> !state.equals("01P60"))
                         .collect(Collectors.toSet()));
     }
 }

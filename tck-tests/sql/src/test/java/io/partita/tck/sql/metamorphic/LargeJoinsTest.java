@@ -31,8 +31,8 @@ class LargeJoinsTest {
     /** Sale 0 has more than a page of lines, and each other sale has four. */
     @BeforeAll
     static void load(@TempDir Path directory) throws SQLException {
-        connection = DriverManager.getConnection(
-                "jdbc:partita:file:" + directory + "?edition=3&dialect=postgresql&scanPolicy=allow");
+        connection =
+                DriverManager.getConnection("jdbc:partita:file:" + directory + "?dialect=postgresql&scanPolicy=allow");
         rows(
                 "CREATE TABLE lines (sale INT, id INT, good INT, price NUMERIC(30, 8), day DATE, note TEXT, PRIMARY KEY (sale, id))");
         rows("CREATE TABLE picks (id INT PRIMARY KEY, sale INT, good INT, price NUMERIC(30, 8), note TEXT)");

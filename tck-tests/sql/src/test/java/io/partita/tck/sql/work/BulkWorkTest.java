@@ -24,8 +24,8 @@ final class BulkWorkTest {
     private static final int OTHER_KEYS = ROWS / 10;
 
     private final CountedServer server = new CountedServer();
-    private final Connection session = server.connect(
-            "execution=server&silenceTimeout=60&edition=2&scanPolicy=allow&maxIntermediateBytes=2000000");
+    private final Connection session =
+            server.connect("execution=server&silenceTimeout=60&scanPolicy=allow&maxIntermediateBytes=2000000");
     private final Statement statement = session.createStatement();
 
     BulkWorkTest() throws IOException, SQLException {}

@@ -25,9 +25,9 @@ final class IndexWorkTest {
         driver | CREATE UNIQUE INDEX i ON orders (LOWER(code))                  | 2 | 1
         server | ALTER TABLE orders ADD FOREIGN KEY (buyer) REFERENCES buyers   | 0 | 0
         server | ALTER TABLE orders ADD FOREIGN KEY (payer) REFERENCES buyers   | 1 | 1
-        server&edition=2 | BEGIN; CREATE UNIQUE INDEX i ON orders (code); COMMIT | 1 | 0
-        server&edition=2 | BEGIN; ALTER TABLE orders ADD FOREIGN KEY (buyer) REFERENCES buyers; COMMIT | 0 | 0
-        server&edition=2 | BEGIN; CREATE INDEX i ON orders (LOWER(code)); COMMIT | 3 | 3
+        server | BEGIN; CREATE UNIQUE INDEX i ON orders (code); COMMIT | 1 | 0
+        server | BEGIN; ALTER TABLE orders ADD FOREIGN KEY (buyer) REFERENCES buyers; COMMIT | 0 | 0
+        server | BEGIN; CREATE INDEX i ON orders (LOWER(code)); COMMIT | 3 | 3
         """)
     void writesAndLookupsOfEachRow(String execution, String change, int writes, int lookups) throws Exception {
         try (CountedServer server = new CountedServer();

@@ -129,7 +129,7 @@ final class StatementWorkTest {
     @Test
     void aLoadInADraftLooksUpAndStoresEachRowOnce() throws Exception {
         try (CountedServer server = new CountedServer();
-                Connection session = server.connect("execution=server&silenceTimeout=60&edition=2");
+                Connection session = server.connect("execution=server&silenceTimeout=60");
                 Statement statement = session.createStatement()) {
             statement.execute("CREATE TABLE numbers (n INT PRIMARY KEY)");
             server.takeCounts();
