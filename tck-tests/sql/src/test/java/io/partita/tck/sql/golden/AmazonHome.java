@@ -17,6 +17,11 @@ final class AmazonHome implements Home {
     }
 
     @Override
+    public boolean hasEngineDefaults() {
+        return false;
+    }
+
+    @Override
     public void close() {
         try {
             if (amazon != null) {

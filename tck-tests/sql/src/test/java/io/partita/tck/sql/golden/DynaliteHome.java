@@ -20,6 +20,11 @@ final class DynaliteHome implements Home {
     }
 
     @Override
+    public boolean hasEngineDefaults() {
+        return false;
+    }
+
+    @Override
     public void close() {
         if (dynalite != null) {
             dynalite.close();

@@ -30,7 +30,7 @@ public final class GatewayClient implements AutoCloseable {
                         entrance, new CostRules(false, 0, "--", System::nanoTime), null, PATIENT));
         connection = DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + listener.address().getPort()
-                        + "/any?connectTimeout=120&sslmode=disable",
+                        + "/partita?connectTimeout=120&sslmode=disable",
                 "anna",
                 "");
     }

@@ -88,8 +88,10 @@ final class GoldenFile {
         recorded.add(answered);
         if (!record) {
             boolean hasSameCosts = home.hasSameCosts() && (home.hasOrderedKeys() || !readsRange(block));
+            Block expected = home.hasEngineDefaults() ? block : EngineDefaults.removedFrom(block, answered);
             assertThat(String.join("\n", comparable(answered, hasSameCosts).lines()))
-                    .isEqualTo(String.join("\n", comparable(block, hasSameCosts).lines()));
+                    .isEqualTo(
+                            String.join("\n", comparable(expected, hasSameCosts).lines()));
         }
         scenario().judge(block, answer);
     }

@@ -20,6 +20,11 @@ public interface Home {
         return !properties().containsKey("cache");
     }
 
+    /** Whether Partita's engine is behind it, and so the {@link EngineDefaults} apply. */
+    default boolean hasEngineDefaults() {
+        return true;
+    }
+
     /** Whether the keys of its SQL tables are ordered unless a statement says otherwise. */
     default boolean hasOrderedKeys() {
         return true;

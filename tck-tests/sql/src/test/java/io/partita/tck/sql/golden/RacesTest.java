@@ -74,6 +74,11 @@ class RacesTest {
     }
 
     abstract static class Races extends TwoConnections {
+        /** Only queries lock here. {@link WriteLocksTest} has the writers that wait for each other. */
+        @Override
+        String properties(int connection) {
+            return "&writeLocks=false";
+        }
 
         @Test
         void incrementsUnderALockAllCommit() throws Exception {
@@ -237,16 +242,15 @@ class RacesTest {
         }
 
         @Test
-        void aCommitToAnAlteredOrReplacedTableFails() throws SQLException {
-            run(one, "BEGIN", "INSERT INTO rooms (id) VALUES (3)");
-            run(other, "ALTER TABLE rooms ADD COLUMN beds INT NOT NULL DEFAULT 2");
-            assertConflict(one);
-            run(one, "BEGIN", "INSERT INTO bookings VALUES (1, 1)");
-            run(
-                    other,
-                    "DROP TABLE bookings",
-                    "CREATE TABLE bookings (room INT, guest INT, note TEXT NOT NULL, PRIMARY KEY (room, guest))");
-            assertConflict(one);
+        void aTableIsNeitherAlteredNorDroppedUnderAnOpenWrite() throws SQLException {
+            String alter = "ALTER TABLE rooms ADD COLUMN beds INT NOT NULL DEFAULT 2";
+            run(one, "BEGIN", "INSERT INTO rooms (id) VALUES (3)", "INSERT INTO bookings VALUES (1, 1)");
+            run(other, "SET lock_timeout = '5ms'");
+            assertFails("55P03", other, alter, "DROP TABLE bookings");
+            run(one, "COMMIT");
+            run(other, "RESET lock_timeout", alter);
+            assertThat(number(one, "SELECT beds FROM rooms WHERE id = 3")).isEqualTo(2);
+            assertThat(number(one, "SELECT COUNT(*) FROM bookings")).isOne();
         }
 
         @Test
