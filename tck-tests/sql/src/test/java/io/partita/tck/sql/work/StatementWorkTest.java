@@ -72,7 +72,7 @@ final class StatementWorkTest {
                 PostgresqlListener listener = server.listen();
                 Connection client = DriverManager.getConnection(
                         "jdbc:postgresql://127.0.0.1:" + listener.address().getPort()
-                                + "/any?connectTimeout=120&sslmode=disable",
+                                + "/partita?connectTimeout=120&sslmode=disable",
                         "anna",
                         "")) {
             TypicalWork.createTables(client);
