@@ -72,8 +72,7 @@ class DraftsAtServerTest {
             assertThat(looks.get()).isPositive();
             assertThat(hits.get()).isPositive().isEqualTo(number(admin, "SELECT hits FROM counts WHERE id = 1"));
             try (Statement denied = narrow.createStatement()) {
-                assertThatThrownBy(() -> denied.execute("BEGIN; DELETE FROM rounds; DROP TABLE counts; COMMIT"))
-                        .hasMessageContaining("needs the permissions");
+                assertThatThrownBy(() -> denied.execute("BEGIN; DELETE FROM rounds; DROP TABLE counts; COMMIT")).hasMessageContaining("needs the permissions");
             }
             assertThat(number(admin, "SELECT SUM(round) FROM rounds")).isEqualTo(4_800);
         }
@@ -81,7 +80,7 @@ class DraftsAtServerTest {
 
     /** The server carries out a journal with all rights. */
     @Test
-    void onlyAnOwnerTiesATableToAJournal(@TempDir Path directory) throws Exception {
+    void noClientTiesATableToAJournal(@TempDir Path directory) throws Exception {
         try (Installation server = new Installation(
                         "",
                         directory,
@@ -108,7 +107,7 @@ class DraftsAtServerTest {
                                     marked,
                                     null,
                                     wages.schemaStatus().version())))
-                    .hasMessageContaining("needs the permissions");
+                    .hasMessageContaining("upgrade the driver to 0.6.0");
         }
     }
 
