@@ -310,7 +310,9 @@ class GateTest {
 
     @Test
     void theLimitsOfSizeApplyToWhatTheClientSends() {
-        clients.run("CREATE TABLE items (id INT PRIMARY KEY, a INT, t TEXT)", "CREATE INDEX twice ON items ((a * 2))");
+        clients.run(
+                "CREATE TABLE items (id INT PRIMARY KEY, a INT, t TEXT)" + ONLY_SQL,
+                "CREATE INDEX twice ON items ((a * 2))");
         String text = "x".repeat(400 * 1024 - 10);
         assertThat(List.of(
                         clients.send("PutItem", putOf("items", "id=1 a=1 t=@").replace("@", text)),

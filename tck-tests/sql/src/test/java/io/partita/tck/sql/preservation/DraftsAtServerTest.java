@@ -72,7 +72,8 @@ class DraftsAtServerTest {
             assertThat(looks.get()).isPositive();
             assertThat(hits.get()).isPositive().isEqualTo(number(admin, "SELECT hits FROM counts WHERE id = 1"));
             try (Statement denied = narrow.createStatement()) {
-                assertThatThrownBy(() -> denied.execute("BEGIN; DELETE FROM rounds; DROP TABLE counts; COMMIT")).hasMessageContaining("needs the permissions");
+                assertThatThrownBy(() -> denied.execute("BEGIN; DELETE FROM rounds; DROP TABLE counts; COMMIT"))
+                        .hasMessageContaining("needs the permissions");
             }
             assertThat(number(admin, "SELECT SUM(round) FROM rounds")).isEqualTo(4_800);
         }

@@ -76,7 +76,7 @@ public final class Production implements AutoCloseable {
         }
         boolean isReady = false;
         try {
-            restart(RELEASE);
+            restart();
             isReady = true;
         } finally {
             if (!isReady) {
@@ -85,24 +85,16 @@ public final class Production implements AutoCloseable {
         }
     }
 
-    /**
-     * Kills all processes, and starts them again.
-     *
-     * @param release empty for this build
-     */
-    void restart(String release) throws Exception {
+    /** Kills all processes, and starts them again. */
+    void restart() throws Exception {
         close();
         for (ServingProcess process : processes) {
-            process.of(release.isEmpty() ? System.getProperty("java.class.path") : ReleasedJar.of(release))
+            process.of(RELEASE.isEmpty() ? System.getProperty("java.class.path") : ReleasedJar.of(RELEASE))
                     .start("-XX:TieredStopAtLevel=1", "-Dpartita.fewRows=0");
         }
         for (ServingProcess process : processes) {
             process.awaitReady();
         }
-    }
-
-    void restart() throws Exception {
-        restart(RELEASE);
     }
 
     /** Kills the process to which clients connect. */
