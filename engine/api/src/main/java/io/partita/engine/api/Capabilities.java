@@ -16,10 +16,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param asynchronous whether single items are read and written without keeping callers waiting: {@link ItemStore#begin}
  * @param maxBatchWrite the most writes of one batch
  * @param transactionLimit the largest transaction that {@link ItemStore#commit} takes
- * @param consistentIndexes whether global indexes can be read consistently: the read waits until the index has every
- *     acknowledged write
  * @param snapshots whether several reads can see one state
- * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
  * @param featureLevel that Partita's engine had when it was asked; 0 for any other endpoint
  * @param besideItems whether the caller is a session of a single server, which has all items in its process
@@ -33,9 +30,9 @@ public record Capabilities(
         boolean asynchronous,
         int maxBatchWrite,
         TransactionLimit transactionLimit,
-        boolean consistentIndexes,
+
         Snapshot.Support snapshots,
-        boolean reductions,
+
         boolean spacesExpiryChanges,
         int featureLevel,
         boolean besideItems) {
@@ -60,9 +57,7 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 TransactionLimit.AMAZON,
-                false,
                 Snapshot.Support.NONE,
-                false,
                 false,
                 0,
                 false);
@@ -85,9 +80,7 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 limit,
-                true,
                 support,
-                true,
                 spacesExpiryChanges,
                 level,
                 besideItems);
@@ -103,9 +96,7 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 transactionLimit,
-                consistentIndexes,
                 snapshots,
-                reductions,
                 areSpaced,
                 featureLevel,
                 besideItems);
@@ -122,9 +113,7 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 transactionLimit,
-                consistentIndexes,
                 snapshots,
-                reductions,
                 spacesExpiryChanges,
                 featureLevel,
                 true);
@@ -141,9 +130,7 @@ public record Capabilities(
                 false,
                 maxBatchWrite,
                 transactionLimit,
-                consistentIndexes,
                 snapshots,
-                reductions,
                 spacesExpiryChanges,
                 featureLevel,
                 besideItems);
@@ -156,6 +143,16 @@ public record Capabilities(
 
     /** Whether the store keeps the rules of tables for all clients. */
     public boolean hasGate() {
+        return hasEngine();
+    }
+
+    /** Whether global indexes can be read consistently: the read waits until the index has every acknowledged write. */
+    public boolean consistentIndexes() {
+        return hasEngine();
+    }
+
+    /** Whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}. */
+    public boolean reductions() {
         return hasEngine();
     }
 

@@ -10,10 +10,6 @@ public final class RefusalTexts {
     public static final String CONSISTENT_GLOBAL_INDEX =
             "Strongly consistent read is not supported on Global Secondary Indexes";
 
-    /** The refusal of a cluster that still has a node of release 0.1.0. */
-    public static final String NO_TRANSACTIONS_YET =
-            "This cluster has no transactions yet: they begin when every node runs a release that has them, and has answered";
-
     public static final String NO_RANGE_CHECKS =
             "TransactWriteItems checks no ranges; only a commit on Partita's engine does";
 

@@ -19,7 +19,10 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
     public static final String POSITION = "position";
 
     private static final String CREATOR = "partita-creator";
+
+    /** The user of the cache node that has passed the creation on. Nodes of release 0.6.0 need it. */
     private static final String SENDER = "partita-sender";
+
     private static final Pattern MARKER = Pattern.compile(String.join(
             "|", SystemTable.JOURNAL, SystemTable.JOB, SystemTable.NEXT, SystemTable.FORMER, SystemTable.GUARDS));
 
@@ -60,12 +63,5 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
     /** The user who has created a job. It is null without users, and for a table of release 0.5.0. */
     public static @Nullable String creator(TableDefinition table) {
         return table.tags().get(CREATOR);
-    }
-
-    /** Whether a job has a creator, and a user is neither that one nor her cache node. */
-    public static boolean isForeignTo(String user, TableDefinition table) {
-        return creator(table) != null
-                && !user.equals(creator(table))
-                && !user.equals(table.tags().get(SENDER));
     }
 }

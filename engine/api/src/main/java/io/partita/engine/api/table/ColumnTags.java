@@ -17,8 +17,8 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Declared columns as tags of a table, {@code partita:columns:0} and so on, which is where drivers of releases 0.1.0 and
- * 0.2.0 keep them: names, types and declared types, packed into the few characters that values of tags may have.
+ * Declared columns as tags of a table, {@code partita:columns:0} and so on, which is where old catalogs and tables at
+ * Amazon have them: names, types and declared types, packed into the few characters that values of tags may have.
  *
  * <p>Source: <a href="https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Tagging.html">Tagging
  * restrictions</a>.

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Reports what this server does beyond the protocol, in the shape of an answer to ListTagsOfResource. Every
- * authenticated caller may ask, because the answer says nothing about tables.
+ * Reports what this server does beyond the protocol, in the shape of an answer to ListTagsOfResource. Drivers of release 0.6.0 also read
+ * the flags that follow from the level. Every authenticated caller may ask, because the answer says nothing about tables.
  */
 final class DescribeExtensions implements Operation {
     private static final Structure REQUEST = Structure.of("DescribeExtensionsInput");

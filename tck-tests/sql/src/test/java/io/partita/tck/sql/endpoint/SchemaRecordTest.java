@@ -73,6 +73,11 @@ final class SchemaRecordTest extends DoctoredDatabase {
         return connect(product == Product.SERVER || product == Product.CACHE_NODE ? "//" : "dynamodb://");
     }
 
+    /** A writer whom the queues refuse holds up no change, so only the version of the schema protects its rows. */
+    private Answer withoutLocks(Request request) {
+        return denying(each -> each.is("LockItems")).apply(request);
+    }
+
     private Answer asCacheNode(Request request) {
         if (request.is("DescribeExtensions")) {
             return Answer.json("{\"Tags\":[{\"Key\":\"FeatureLevel\",\"Value\":\"0\"}]}");
@@ -185,7 +190,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         Connection writer = client(Product.SERVER);
         run(writer, CREATE + " WITH (scan = 'allow')");
         run(writer, "INSERT INTO memo (id, n) VALUES (1, 1), (2, 1)");
-        run(client(Product.SERVER), "ALTER TABLE memo DROP COLUMN n, ADD COLUMN n DECIMAL(2, 0)");
+        run(client(Product.SERVER), "ALTER TABLE memo ALTER COLUMN n TYPE DECIMAL(2, 0)");
         assertThat(state(() -> run(writer, update))).isEqualTo("22003");
         assertThat(run(writer, "SELECT n FROM memo")).containsOnly("1");
     }
@@ -206,7 +211,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
                 if (request.is("WriteItems") && pages.incrementAndGet() == 2) {
                     assertThatCode(() -> run(other, ADD_SIZE)).doesNotThrowAnyException();
                 }
-                return endpoint.forward(request);
+                return withoutLocks(request);
             });
             assertThat(replace.executeBatch()).hasSize(1_200).containsOnly(1);
         }
@@ -250,7 +255,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     @Test
-    void aWriteTakesOneRequest() throws SQLException {
+    void aWriteTakesOneRequestBesideItsLock() throws SQLException {
         Connection writer = client(Product.SERVER);
         run(writer, CREATE);
         run(writer, "INSERT INTO memo (id) VALUES (1)");
@@ -260,21 +265,23 @@ final class SchemaRecordTest extends DoctoredDatabase {
             return endpoint.forward(request);
         });
         run(writer, "REPLACE INTO memo (id) VALUES (2)");
-        assertThat(sent).containsExactly("PutItem");
+        assertThat(sent).filteredOn(operation -> !operation.equals("LockItems")).containsExactly("PutItem");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 150})
     void aTransactionFailsAfterAChangeAndSucceedsWhenItIsRepeated(int rows) throws SQLException {
         Connection writer = client(Product.SERVER);
+        Connection other = client(Product.SERVER);
         run(writer, CREATE);
+        endpoint.doctor(this::withoutLocks);
         writer.setAutoCommit(false);
         String insert = IntStream.range(0, rows)
                 .mapToObj(i -> "(" + i + ")")
                 .collect(Collectors.joining(", ", "INSERT INTO memo (id) VALUES ", ""));
         run(writer, insert);
         run(writer, "UPDATE memo SET n = 1 WHERE id = 0");
-        run(client(Product.SERVER), ADD_SIZE);
+        run(other, ADD_SIZE);
         assertThat(state(writer::commit)).isEqualTo("40001");
         run(writer, insert);
         writer.commit();
@@ -286,6 +293,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         Connection writer = client(Product.SERVER);
         Connection other = client(Product.SERVER);
         run(writer, CREATE);
+        endpoint.doctor(this::withoutLocks);
         writer.setAutoCommit(false);
         run(writer, "INSERT INTO memo (id) VALUES (1)");
         run(other, "DROP TABLE memo");
