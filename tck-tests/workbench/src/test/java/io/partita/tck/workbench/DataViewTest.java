@@ -72,9 +72,7 @@ final class DataViewTest {
     /** The driver reads the second page ahead. It counts if it has arrived when the first is shown. */
     private static void assertCostOfOnePage(Browser page) {
         assertThat(page.texts(".stack .faint.spread").get(0))
-                .isIn(
-                        "Page 1 · 50 items · 1.5 read units · 1 request",
-                        "Page 1 · 50 items · 3 read units · 2 requests");
+                .isIn("Page 1 · 50 items · 3 read units · 1 request", "Page 1 · 50 items · 6 read units · 2 requests");
     }
 
     @Test
@@ -165,7 +163,7 @@ final class DataViewTest {
     @Test
     void anEditOfATableWithoutAKeyChangesOneRow() throws Exception {
         scene.sql(
-                "CREATE TABLE audit (at TIMESTAMP, what TEXT)",
+                "CREATE TABLE audit (at TIMESTAMP, what TEXT) WITH (columns = 'open')",
                 "CREATE INDEX by_what ON audit (what)",
                 "INSERT INTO audit SELECT TIMESTAMP '2026-01-01 10:00:00', w FROM (VALUES ('twin'), ('twin'), ('third')) AS t (w)",
                 "INSERT INTO audit VALUES (NULL, 'undated')");
