@@ -30,7 +30,8 @@ public final class EncodedText extends Reader {
 
     private final InputStream content;
     private final CharsetDecoder decoder;
-    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER).flip();
+    private final byte[] buffer = new byte[BUFFER];
+    private final ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, 0);
     private final CharBuffer text = CharBuffer.allocate(BUFFER).flip();
     private boolean isAtEnd;
     private long line = 1;
@@ -91,7 +92,7 @@ public final class EncodedText extends Reader {
                 return false;
             }
             int kept = bytes.compact().position();
-            int read = content.read(bytes.array(), kept, BUFFER - kept);
+            int read = content.read(buffer, kept, BUFFER - kept);
             isAtEnd = read < 0;
             bytes.position(kept + Math.max(0, read)).flip();
         }
