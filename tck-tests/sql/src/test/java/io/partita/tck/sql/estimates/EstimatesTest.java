@@ -45,6 +45,12 @@ class EstimatesTest {
                 DELETE FROM cities WHERE name = 'none'
                 DELETE FROM cities WHERE people = 0
                 """).describeAgain("cities", "customers", "orders");
+        // The first statement on a table also pays for its sample, which is no part of a plan.
+        client.script("""
+                SELECT * FROM cities LIMIT 1
+                SELECT * FROM customers LIMIT 1
+                SELECT * FROM orders LIMIT 1
+                """);
     }
 
     @AfterAll

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scan policy judges whole statements. A scan of the orders or the events takes about 190 read units, and the limit is 100. */
+/** The scan policy judges whole statements. An eventually consistent scan of the orders or the events takes about 190 read units, and the limit is 100. */
 class StatementPolicyTest {
-    private static final String URL = "jdbc:partita:mem:statement-policy";
+    private static final String URL = "jdbc:partita:mem:statement-policy?consistentReads=false";
     private static Client owner;
     private Client client;
 
@@ -44,7 +44,7 @@ class StatementPolicyTest {
 
     @BeforeEach
     void connect() throws SQLException {
-        client = new Client(URL + "?scanLimitUnits=100&scanPreviewItems=1000");
+        client = new Client(URL + "&scanLimitUnits=100&scanPreviewItems=1000");
     }
 
     @AfterEach
@@ -120,7 +120,7 @@ class StatementPolicyTest {
             })
     void aWideRangeIsAScan(String statement) throws SQLException {
         client.close();
-        client = new Client(URL + "?scanLimitUnits=50&scanPreviewItems=1000&atomicStatements=false");
+        client = new Client(URL + "&scanLimitUnits=50&scanPreviewItems=1000&atomicStatements=false");
 
         assertThat(client.explained("scan policy", statement).get(0)).contains("be stopped");
         assertRefused(statement, "a wide range of");
@@ -129,7 +129,7 @@ class StatementPolicyTest {
 
     @Test
     void lookupsCountForNoMoreThanTheScanThatThePlannerPassedOver() throws SQLException {
-        try (Client misled = new Client(URL + "?scanLimitUnits=200")) {
+        try (Client misled = new Client(URL + "&scanLimitUnits=200")) {
             assertThat(misled.run(
                             "SELECT o.total FROM customers c JOIN orders o ON o.id = c.latest WHERE c.favourite = 1"))
                     .hasSize(500);
@@ -141,7 +141,7 @@ class StatementPolicyTest {
     @ValueSource(strings = {"id > 0", "at BETWEEN 20 AND 9999", "at < 2990"})
     void aRangeOfNearlyAllRowsIsRefusedOnceItIsWide(String condition) throws SQLException {
         client.close();
-        client = new Client(URL + "?scanLimitUnits=160");
+        client = new Client(URL + "&scanLimitUnits=160");
         client.statement().setFetchSize(200);
         assertRefused("SELECT * FROM events WHERE " + condition, "a wide range of");
         assertThat(client.consumed().itemsRead()).isLessThan(1_500);
@@ -150,7 +150,7 @@ class StatementPolicyTest {
 
     @Test
     void aNarrowRangePassesEveryLimit() throws SQLException {
-        try (Client strict = new Client(URL + "?scanLimitUnits=0&scanPreviewItems=1")) {
+        try (Client strict = new Client(URL + "&scanLimitUnits=0&scanPreviewItems=1")) {
             assertThat(strict.run("SELECT id FROM events WHERE at > 2100")).hasSize(900);
             assertThat((Throwable) strict.statement().getWarnings()).isNull();
         }
@@ -158,7 +158,7 @@ class StatementPolicyTest {
 
     @Test
     void aRangeCountsForNoMoreThanTheScanThatItReplaces() throws SQLException {
-        try (Client paging = new Client(URL + "?scanLimitUnits=200")) {
+        try (Client paging = new Client(URL + "&scanLimitUnits=200")) {
             paging.statement().setFetchSize(2);
 
             assertThat(paging.run("SELECT id FROM events ORDER BY id")).hasSize(3000);

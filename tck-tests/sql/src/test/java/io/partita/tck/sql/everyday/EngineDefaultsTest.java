@@ -195,7 +195,8 @@ class EngineDefaultsTest {
         postgresql; sql; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
         postgresql; postgresql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
         postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
-        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee / id, 1) + ABS(-fee) % 2) STORED; #0
+        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee / id, 1)) STORED; !2BP01
+        postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee * id, 1) + ABS(-fee) % 2) STORED; #0
         postgresql; sql; x DECIMAL(9, 2) GENERATED ALWAYS AS (CASE WHEN fee IN (1, 2) OR fee > id / 2 THEN COALESCE(fee, 0) * 1.10 ELSE GREATEST(fee, 1)::INT END) STORED; #0
         """)
     void theRuleDecidesWhetherAWiderScaleChangesIt(String creating, String altering, String rule, String outcome)

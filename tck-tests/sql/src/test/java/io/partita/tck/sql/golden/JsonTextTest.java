@@ -50,7 +50,8 @@ class JsonTextTest {
     @ValueSource(booleans = {false, true})
     void anUpdateComputesFromDocuments(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp)) {
-            session.run("CREATE TABLE docs (id INT PRIMARY KEY, d JSONB, tags TEXT[], part JSONB)");
+            session.run(
+                    "CREATE TABLE docs (id INT PRIMARY KEY, d JSONB, tags TEXT[], part JSONB) WITH (columns = 'open')");
             session.run("INSERT INTO docs VALUE {'id': 1, 'l': [1], 'm': {'a': 1}}");
             session.run("UPDATE docs SET d = COALESCE(d, '{}') || '{\"a\": \"7\"}', tags = tags || 'x'");
             session.run(

@@ -42,7 +42,7 @@ class LargeStatementsTest extends TwoConnections {
 
     @Test
     void rowsBeyondTheMemoryAreCountedAndHaveTheirGuards() throws SQLException {
-        try (Connection small = with("maxIntermediateBytes=2000000")) {
+        try (Connection small = with("maxIntermediateBytes=2000000&atomicStatements=false")) {
             assertThatThrownBy(() -> run(small, insertEndingInADuplicate(1_500)))
                     .hasFieldOrPropertyWithValue("SQLState", "23505")
                     .hasMessageContaining("1499 items were written");
@@ -53,8 +53,8 @@ class LargeStatementsTest extends TwoConnections {
     }
 
     @Test
-    void alwaysKeepsRowsBeyondTheMemoryAtomic() throws SQLException {
-        try (Connection small = with("maxIntermediateBytes=2000000&atomicStatements=always")) {
+    void byDefaultRowsBeyondTheMemoryStayAtomic() throws SQLException {
+        try (Connection small = with("maxIntermediateBytes=2000000")) {
             assertThatThrownBy(() -> run(small, insertEndingInADuplicate(1_500)))
                     .hasFieldOrPropertyWithValue("SQLState", "23505")
                     .hasMessageNotContaining("were written");

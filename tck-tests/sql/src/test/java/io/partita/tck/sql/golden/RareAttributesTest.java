@@ -26,7 +26,7 @@ class RareAttributesTest {
 
     /** Creates the table, and returns the key of the item with the rare attributes: the last one of a scan. */
     private static String fill(Session session) throws SQLException {
-        session.run("CREATE TABLE orders (id INT PRIMARY KEY, total INT)");
+        session.run("CREATE TABLE orders (id INT PRIMARY KEY, total INT) WITH (columns = 'open')");
         session.run(IntStream.range(0, 3_000)
                 .mapToObj(id -> "(" + id + ", 9)")
                 .collect(Collectors.joining(", ", "INSERT INTO orders VALUES ", "")));

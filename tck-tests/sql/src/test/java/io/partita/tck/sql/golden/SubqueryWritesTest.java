@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,9 +38,9 @@ class SubqueryWritesTest {
 
     @ParameterizedTest(name = "over HTTP: {0}")
     @ValueSource(booleans = {false, true})
-    void aCommitFailsIfTheRowHasChanged(boolean overHttp) throws SQLException {
+    void withoutLocksACommitFailsIfTheRowHasChanged(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp);
-                Connection late = session.connect();
+                Connection late = session.database().connection(Map.of("writeLocks", "false"));
                 Statement statement = late.createStatement()) {
             define(session);
             late.setAutoCommit(false);

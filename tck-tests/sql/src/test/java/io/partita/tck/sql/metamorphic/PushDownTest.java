@@ -150,7 +150,7 @@ class PushDownTest {
             assertThatThrownBy(() -> rows(connection, "SELECT SUM(1 / (id - 1234)) FROM sales"))
                     .hasFieldOrPropertyWithValue("SQLState", "22012");
             assertThatThrownBy(() -> rows(frugal, "SELECT SUM(amount) FROM sales"))
-                    .hasMessageContaining("over its budget");
+                    .hasMessageContaining("its budget is 5.0");
             assertThat(rows(connection, "SELECT MAX(LENGTH(REPEAT(note, 50))) FROM sales"))
                     .containsExactly("4550");
             for (int isolation : List.of(Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_SERIALIZABLE)) {
