@@ -110,8 +110,10 @@ public record RequiredType(
         if (WITHOUT_DAY.matcher(text.value()).matches()) {
             throw Conversions.invalid(text.value(), type);
         } else if (readsPostgresql) {
+            // A date or a local time ignores an offset, as in '2024-05-17 +02'.
+            SqlType local = family == TypeFamily.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type;
             Conversions.convert(
-                    SpelledTimes.read(TypedInput.TEXT.read(text, type, anySession()), type, anySession()),
+                    SpelledTimes.read(TypedInput.TEXT.read(text, local, anySession()), type, anySession()),
                     type,
                     anySession());
             return text;
