@@ -157,8 +157,6 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
 
     @Override
     public boolean undoesDefinitions() {
-        return execution
-                .options()
-                .draftsDefinitions(connection.engine().catalog().capabilities());
+        return execution.options().allowsDrafts(connection.engine().catalog().capabilities());
     }
 }

@@ -177,7 +177,7 @@ public final class DirectConnection implements AutoCloseable {
                 .text(property);
     }
 
-    /** Warns if a setting has outlasted a rollback that would undo it in the next edition. */
+    /** Warns if a definition has outlasted the last rollback. */
     public void warnOfRollback(Execution execution) {
         transactions.warnOfRollback(execution);
     }
@@ -195,7 +195,7 @@ public final class DirectConnection implements AutoCloseable {
     /** Rolls back, and passes on the warning about what stays. */
     public void rollback(Consumer<Execution.Warning> warnings) {
         transactions.rollback();
-        transactions.implicitCommits().warn(warnings);
+        transactions.lastingDefinitions().warn(warnings);
     }
 
     public void discardTemporary() {

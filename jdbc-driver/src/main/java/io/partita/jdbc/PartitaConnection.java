@@ -2,7 +2,6 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
-import io.partita.planner.model.session.Meaning;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -67,12 +66,11 @@ public interface PartitaConnection extends Connection {
         return !getAutoCommit();
     }
 
-    /** Whether a block comment can contain another one in the present dialect and edition. A tool that splits scripts needs to know that. */
+    /** Whether a block comment can contain another one in the present dialect. A tool that splits scripts needs to know that. */
     default boolean nestsComments() throws SQLException {
         return ConnectionSettings.DEFAULT
                 .with(ConnectionProperty.DIALECT, getProperty(ConnectionProperty.DIALECT))
-                .with(ConnectionProperty.EDITION, getProperty(ConnectionProperty.EDITION))
-                .options()
-                .has(Meaning.NESTED_COMMENTS);
+                .dialect()
+                .isSql();
     }
 }

@@ -73,16 +73,6 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.DIALECT);
     }
 
-    /** The old name of {@link #setDialect}. */
-    public void setManner(@Nullable String value) {
-        setDialect(value);
-    }
-
-    /** The old name of {@link #getDialect}. */
-    public String getManner() {
-        return getDialect();
-    }
-
     public void setUnknownNames(@Nullable String value) {
         put(properties, ConnectionProperty.UNKNOWN_NAMES, value);
     }
@@ -91,6 +81,7 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.UNKNOWN_NAMES);
     }
 
+    /** Takes only 3, which has no effect. */
     public void setEdition(@Nullable String value) {
         put(properties, ConnectionProperty.EDITION, value);
     }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class SavepointStack {
     private final SessionTransaction transaction;
     private final SettingValues settings;
-    private final ImplicitCommits implicit;
+    private final LastingDefinitions lasting;
     private final List<Entry> entries = new ArrayList<>();
     private int lastId;
 
-    SavepointStack(SessionTransaction transaction, SettingValues settings, ImplicitCommits implicit) {
-        this.implicit = implicit;
+    SavepointStack(SessionTransaction transaction, SettingValues settings, LastingDefinitions lasting) {
+        this.lasting = lasting;
         this.settings = settings;
         this.transaction = transaction;
     }
@@ -31,18 +31,9 @@ final class SavepointStack {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
-        Entry entry = new Entry(++lastId, name, settings.state(), implicit.definitions());
+        Entry entry = new Entry(++lastId, name, settings.state(), lasting.definitions());
         entries.add(entry);
         return entry;
-    }
-
-    /** Sets the savepoints of the transaction before, all at the present state. */
-    void inherit(SavepointStack earlier) {
-        for (Entry entry : earlier.entries) {
-            transaction.save(entries.size());
-            entries.add(entry);
-        }
-        lastId = earlier.lastId;
     }
 
     /** Takes back what was written since; the savepoint stays, later ones go. */
@@ -54,8 +45,8 @@ final class SavepointStack {
             throw SqlErrors.of(failure);
         }
         settings.restore(entries.get(index).settings, options);
-        if (entries.get(index).definitions != implicit.definitions()) {
-            implicit.noteRollback();
+        if (entries.get(index).definitions != lasting.definitions()) {
+            lasting.noteRollback();
         }
         entries.subList(index + 1, entries.size()).clear();
     }

@@ -55,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -73,7 +72,6 @@ final class SessionConnection extends TransactedConnection {
     private final List<TemporaryView> viewsOfFile;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final DrawnNumbers drawn = new DrawnNumbers();
-    private final Set<Execution.Warning> warnedOfEdition = ConcurrentHashMap.newKeySet();
     // Weak, because a statement that its user forgot has nothing left to close.
     private final Set<SessionStatement> statements =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -92,7 +90,7 @@ final class SessionConnection extends TransactedConnection {
     static SessionConnection open(DatabaseDefaults defaults, StoreLease store, LongSupplier nanoClock)
             throws SQLException {
         ConnectionUrl url = defaults.url();
-        defaults.requireEdition(url.settings().text(ConnectionProperty.EDITION));
+
         return new SessionConnection(
                 defaults, url, ViewsFile.read(url.settings()), store, store.engine(url.settings()), nanoClock);
     }
@@ -108,7 +106,7 @@ final class SessionConnection extends TransactedConnection {
                 url.settings().is(ConnectionProperty.READ_ONLY),
                 new SessionTransactions(store.session(url.settings()), engine, url.target(), nanoClock));
         this.defaults = defaults;
-        transactions().checkSettingsBy(defaults::requireEditions);
+
         this.url = url;
         this.store = store;
         this.engine = engine;
@@ -171,7 +169,7 @@ final class SessionConnection extends TransactedConnection {
     /** Gives a new execution what the connection remembers of earlier ones. */
     void attach(Execution execution) {
         execution.continueFrom(drawn);
-        execution.reportOnce(warnedOfEdition);
+
         execution.setWritePace(writePace);
     }
 
@@ -457,10 +455,7 @@ final class SessionConnection extends TransactedConnection {
                     property.propertyName()
                             + " says how the store is reached; it is set before the connection is opened");
         }
-        if (property == ConnectionProperty.EDITION) {
-            defaults.requireEdition(value);
-            transactions().settings().set(Setting.EDITION, null, false, false);
-        }
+
         properties = properties.with(property, value);
         SettingValues values = transactions().settings();
         if (property == ConnectionProperty.TIME_ZONE) {

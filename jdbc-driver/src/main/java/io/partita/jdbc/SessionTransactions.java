@@ -62,13 +62,12 @@ final class SessionTransactions {
     private volatile boolean needsTokens = true;
     private volatile DirectConnection.@Nullable SettingRules portRules;
 
-    private volatile DirectConnection.SettingRules ownRules = plan -> {};
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
 
     private final SettingValues settings = new SettingValues();
-    private final ImplicitCommits implicit = new ImplicitCommits();
+    private final LastingDefinitions lasting = new LastingDefinitions();
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -142,7 +141,7 @@ final class SessionTransactions {
 
     /** Executes SET or RESET. */
     void changeSettings(Plan.ChangingSettings plan, Execution execution) throws SQLException {
-        ownRules.requireAllowed(plan);
+
         DirectConnection.SettingRules rules = portRules;
         if (rules != null) {
             rules.requireAllowed(plan);
@@ -199,13 +198,13 @@ final class SessionTransactions {
         } else if (plan instanceof Plan.OfPort) {
             return query.execute(parameters, execution);
         } else if (plan.defines() && !draftsDefinitions()) {
-            return define(query, parameters, execution, () -> session.execute(query, parameters, execution));
+            return define(query, execution, () -> session.execute(query, parameters, execution));
         }
         return run(query, parameters, execution);
     }
 
     private Outcome run(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        settings.warnOfRollback(execution);
+
         return runner().execute(query, parameters, execution);
     }
 
@@ -218,11 +217,7 @@ final class SessionTransactions {
         advisoryLocks.requireHeld();
         followTemporaryTables(query.lastPlan());
         if (query.plan().defines() && !draftsDefinitions()) {
-            return define(
-                    query,
-                    parameters.stream().findFirst().orElse(List.of()),
-                    execution,
-                    () -> session.executeEach(query, parameters, execution));
+            return define(query, execution, () -> session.executeEach(query, parameters, execution));
         }
         return runner().executeEach(query, parameters, execution);
     }
@@ -281,7 +276,7 @@ final class SessionTransactions {
     }
 
     private boolean draftsDefinitions() {
-        return options.draftsDefinitions(engine.catalog().capabilities());
+        return options.allowsDrafts(engine.catalog().capabilities());
     }
 
     /** Lets the transaction in progress wait for a table that a statement needs in order to be bound. */
@@ -298,76 +293,32 @@ final class SessionTransactions {
         return known == null ? engine : known.transaction().engine();
     }
 
-    /** Executes a definition that no transaction can take back. Unless it fails, it commits the one in progress. */
-    private <T> T define(
-            PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution, Supplier<T> definition)
-            throws SQLException {
+    /** Executes a definition that no transaction can take back. */
+    private <T> T define(PreparedQuery query, Execution execution, Supplier<T> definition) throws SQLException {
         Current open = current;
         boolean isInBlock = isInProgress();
-        boolean commits = open != null && !options.has(Meaning.WHOLE_MIGRATIONS);
-        boolean hasWork = open != null && open.transaction().hasWork();
-        boolean mayHaveWrites = hasWork && (local() == null || local().hasWrites());
-        if (mayHaveWrites && !commits) {
-            throw SqlErrors.of(
-                    SqlState.TRANSACTION_IN_PROGRESS,
-                    "here nothing can undo a definition, so it would commit the earlier writes of its transaction; commit them first");
-        } else if (hasWork && commits) {
-            ImplicitCommits.rehearse(open.transaction(), query, parameters, execution);
-            commitFor(open, execution);
-            if (mayHaveWrites) {
-                implicit.noteWork();
+        if (open != null) {
+            if (open.transaction().hasWork() && (local() == null || local().hasWrites())) {
+                throw SqlErrors.of(
+                        SqlState.TRANSACTION_IN_PROGRESS,
+                        "here nothing can undo a definition, so it would commit the earlier writes of its transaction; commit them first");
             }
-        }
-        Current beside = current;
-        if (beside != null) {
-            beside.transaction().admit(execution);
+            open.transaction().admit(execution);
         }
         T result = definition.get();
-        if (commits && !hasWork && open.isExplicit()) {
-            commitFor(open, execution);
-        }
         if (isInBlock) {
-            implicit.noteDefinition(query);
+            lasting.noteDefinition(query);
         }
         return result;
     }
 
-    /** A block that goes on keeps its modes, its explicit locks and the names of its savepoints. */
-    private void commitFor(Current ending, Execution execution) throws SQLException {
-        lock.lock();
-        try {
-            if (!autoCommit && options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS)) {
-                commitWithinBlock(ending, execution);
-            } else {
-                commit(true);
-            }
-            execution.warn(new Warning(
-                    Warning.COMMITTED_FIRST, "the transaction was committed before this statement changed tables"));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void commitWithinBlock(Current ending, Execution execution) throws SQLException {
-        ending.transaction().spareLocks(execution);
-        try {
-            commit(false);
-        } catch (SQLException failure) {
-            ending.transaction().discard();
-            throw failure;
-        }
-        begin(ending.transaction().successor(ending.level()), false, ending.isReadOnly(), ending.level())
-                .savepoints()
-                .inherit(ending.savepoints());
-    }
-
     void warnOfRollback(Execution execution) {
-        settings.warnOfRollback(execution);
-        implicit.warn(execution::warn);
+
+        lasting.warn(execution::warn);
     }
 
-    ImplicitCommits implicitCommits() {
-        return implicit;
+    LastingDefinitions lastingDefinitions() {
+        return lasting;
     }
 
     private ExecutionScope runner() {
@@ -422,7 +373,7 @@ final class SessionTransactions {
 
     private Current begin(SessionTransaction transaction, boolean isExplicit, boolean isReadOnly, Isolation level) {
         Current begun = new Current(
-                transaction, new SavepointStack(transaction, settings, implicit), level, isExplicit, isReadOnly);
+                transaction, new SavepointStack(transaction, settings, lasting), level, isExplicit, isReadOnly);
         current = begun;
         return begun;
     }
@@ -443,7 +394,7 @@ final class SessionTransactions {
                         return;
                     }
                     requireNothingInProgress("BEGIN");
-                    implicit.endBlock();
+                    lasting.endBlock();
                     begin(
                             true,
                             step.step() == Plan.TransactionStep.BEGIN_READ_ONLY,
@@ -460,9 +411,9 @@ final class SessionTransactions {
                                 "there is no transaction in progress, so the writes of earlier statements are already stored;"
                                         + " START TRANSACTION begins one"));
                         if (step.step() == Plan.TransactionStep.ROLLBACK) {
-                            implicit.noteRollback();
+                            lasting.noteRollback();
                         }
-                        implicit.endBlock();
+                        lasting.endBlock();
                     } else if (step.step() == Plan.TransactionStep.COMMIT) {
                         commitBy(execution);
                     } else {
@@ -542,10 +493,6 @@ final class SessionTransactions {
         portRules = rules;
     }
 
-    void checkSettingsBy(DirectConnection.SettingRules rules) {
-        ownRules = rules;
-    }
-
     /** Says that no commit will be sent again or resolved. */
     void forgoTokens() {
         needsTokens = false;
@@ -558,7 +505,7 @@ final class SessionTransactions {
         } finally {
             temporaryTables.endTransaction();
         }
-        implicit.endBlock();
+        lasting.endBlock();
     }
 
     /** @param endsBlock false if the settings of the transaction go on to the next one */
@@ -627,8 +574,8 @@ final class SessionTransactions {
         discard();
         settings.endTransaction(false, options);
         temporaryTables.endTransaction();
-        implicit.noteRollback();
-        implicit.endBlock();
+        lasting.noteRollback();
+        lasting.endBlock();
         failedBy = null;
     }
 

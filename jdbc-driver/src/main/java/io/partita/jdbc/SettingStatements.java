@@ -124,7 +124,7 @@ record SettingStatements(SessionTransactions transactions, Execution execution, 
         List<ConnectionProperty> settable = ConnectionProperty.listed().stream()
                 .filter(property -> !property.reachesStore() && !OF_JDBC.contains(property))
                 .toList();
-        return settable.stream()
+        return Stream.concat(settable.stream(), Stream.of(ConnectionProperty.EDITION))
                 .filter(property -> name.replace("_", "").equalsIgnoreCase(Setting.PROPERTY + property.propertyName()))
                 .findFirst()
                 .orElseThrow(() -> new QueryException(

@@ -1,6 +1,5 @@
 package io.partita.jdbc;
 
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.Setting;
@@ -8,20 +7,16 @@ import io.partita.planner.model.session.TemporaryView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings and temporary views of one connection, and how transactions and savepoints take them back. Safe to share between threads. */
 final class SettingValues {
-    private static final Execution.Warning NOT_UNDONE = Execution.Warning.ofEdition("a rollback undoes SET");
 
     private final Map<String, String> atStart = new HashMap<>();
     private Consumer<Map<String, String>> listener = values -> {};
     private volatile State state = new State(Map.of(), Map.of(), List.of());
     private @Nullable State beforeTransaction;
-    private volatile boolean hasOutlastedRollback;
 
     /**
      * Values by the names of their settings.
@@ -83,32 +78,12 @@ final class SettingValues {
         }
     }
 
-    /** Takes back as much of what was set after a savepoint as the dialect and the edition say. */
+    /** Takes back as much of what was set after a savepoint as the dialect says. */
     synchronized void restore(State saved, SessionOptions options) {
-        if (options.has(Meaning.TRANSACTIONAL_SETTINGS)) {
-            become(saved);
-        } else if (options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS)) {
-            Map<String, String> current = saved.current();
-            for (String name : Stream.of(saved, state)
-                    .flatMap(each -> each.lasting().keySet().stream())
-                    .toList()) {
-                if (!Objects.equals(saved.lasting().get(name), state.lasting().get(name))) {
-                    current = with(current, name, state.lasting().get(name));
-                    hasOutlastedRollback = true;
-                }
-            }
-            become(new State(state.lasting(), current, saved.views()));
-        } else {
-            become(new State(state.lasting(), state.current(), saved.views()));
-        }
-    }
-
-    /** Warns if a value has outlasted a rollback that would undo it in the next edition. */
-    void warnOfRollback(Execution execution) {
-        if (hasOutlastedRollback) {
-            hasOutlastedRollback = false;
-            execution.warn(NOT_UNDONE);
-        }
+        become(
+                options.has(Meaning.TRANSACTIONAL_SETTINGS)
+                        ? saved
+                        : new State(state.lasting(), state.current(), saved.views()));
     }
 
     private void become(State next) {

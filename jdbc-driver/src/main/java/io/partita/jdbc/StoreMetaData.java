@@ -320,8 +320,6 @@ final class StoreMetaData extends EmptyListings {
     }
 
     private boolean draftsDefinitions() {
-        return connection
-                .options()
-                .draftsDefinitions(connection.engine().catalog().capabilities());
+        return connection.options().allowsDrafts(connection.engine().catalog().capabilities());
     }
 }

@@ -83,7 +83,7 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
     }
 
     private void warnOfRollback() {
-        transactions.implicitCommits().warn(warning -> warn(warning.sqlState(), warning.message()));
+        transactions.lastingDefinitions().warn(warning -> warn(warning.sqlState(), warning.message()));
     }
 
     @Override

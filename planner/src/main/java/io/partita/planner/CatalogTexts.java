@@ -1,12 +1,17 @@
 package io.partita.planner;
 
+import io.partita.engine.api.CallLimit;
+import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.bind.definition.RuleSpellings;
 import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.execute.schema.StoredTexts;
+import io.partita.planner.model.catalog.RuleSpelling;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -21,14 +26,28 @@ public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
     }
 
     @Override
+    public String statement(View view) {
+        try {
+            return view.hasDocumentRules() ? ViewDefinitionBinder.statement(view, catalog) : view.statement();
+        } catch (QueryException unreadable) {
+            CallLimit.current().check();
+            return view.statement();
+        }
+    }
+
+    @Override
+    public RuleSpelling spelling(SqlTable table, SessionOptions.Dialect dialect) {
+        return new RuleSpellings(catalog, dialect).of(table);
+    }
+
+    @Override
     public RowDefaults defaultsOf(SqlTable table) {
         return DefaultBinder.of(table, catalog, SessionOptions.DEFAULT);
     }
 
     @Override
-    public UnaryOperator<View> following(
-            Plan.ChangingTable change, boolean reportsRenaming, Consumer<Execution.Warning> warnings) {
+    public UnaryOperator<View> following(Plan.ChangingTable change, Consumer<Execution.Warning> warnings) {
         FollowingViews views = new FollowingViews(change, catalog);
-        return view -> views.follow(view, reportsRenaming, warnings);
+        return view -> views.follow(view, warnings);
     }
 }

@@ -38,7 +38,6 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.StagedParts;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +111,7 @@ public final class Draft implements AutoCloseable {
     /** Whether a statement is a TRUNCATE that deletes rows one by one, so that only a draft keeps it whole. */
     public static boolean suitsTruncation(QueryEngine shared, Plan plan, Execution execution) {
         if (!(plan instanceof Plan.TruncatingTable truncating)
-                || !execution.options().draftsDefinitions(shared.catalog().capabilities())
+                || !execution.options().allowsDrafts(shared.catalog().capabilities())
                 || !execution.options().keepsStatementsWhole(shared.catalog().capabilities())
                 || !execution.lockedTables().isEmpty()) {
             return false;
@@ -344,7 +343,7 @@ public final class Draft implements AutoCloseable {
 
     /** Executes a definition or a large write straight in the draft. One that fails leaves nothing behind. */
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        refuseFinal(query.lastPlan(), execution.options());
+        refuseFinal(query.lastPlan());
         flush(execution);
         query.enter(transaction, execution);
         Execution inner = execution.inDraft();
@@ -393,16 +392,14 @@ public final class Draft implements AutoCloseable {
         }
     }
 
-    private static void refuseFinal(Plan plan, SessionOptions options) {
+    private static void refuseFinal(Plan plan) {
         if (plan instanceof Plan.InOrder several) {
-            several.plans().forEach(each -> refuseFinal(each, options));
+            several.plans().forEach(Draft::refuseFinal);
         } else if (plan instanceof Plan.Explaining explaining) {
-            refuseFinal(explaining.plan(), options);
+            refuseFinal(explaining.plan());
         } else if (plan instanceof Plan.OfBackups) {
             throw DraftStore.refusal("a backup or a restore");
-        } else if (plan instanceof Plan.ChangingTable changing
-                && changing.isConcurrent()
-                && options.has(Meaning.WHOLE_MIGRATIONS)) {
+        } else if (plan instanceof Plan.ChangingTable changing && changing.isConcurrent()) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
                     "a transaction holds up the writers of its tables; leave out CONCURRENTLY, or run the statement outside of a transaction");

@@ -15,7 +15,6 @@ import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.inspect.explain.PlanExplanation;
 import io.partita.planner.execute.inspect.forecast.Forecast;
-import io.partita.planner.execute.schema.RehearsalStore;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -70,12 +69,7 @@ public final class PreparedQuery {
     /** Prepares a statement that follows its connection into a draft and back. */
     public PreparedQuery(
             Supplier<QueryEngine> engines, TableQueue.@Nullable Waiter waiter, String text, SessionOptions options) {
-        this(
-                engines,
-                waiter,
-                options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text,
-                options,
-                List.of());
+        this(engines, waiter, options.dialect().isSql() ? NestedComments.flatten(text) : text, options, List.of());
     }
 
     private PreparedQuery(
@@ -142,6 +136,10 @@ public final class PreparedQuery {
 
     /** What another query layer needs to prepare the same statement. */
     public record Source(String text, SessionOptions options, List<String> returned, Map<Integer, SqlType> times) {
+        public Source with(SessionOptions others) {
+            return new Source(text, others, returned, times);
+        }
+
         public PreparedQuery prepareIn(QueryEngine other) {
             PreparedQuery query = new PreparedQuery(() -> other, null, text, options, returned);
             query.setTimeParameters(times);
@@ -244,31 +242,6 @@ public final class PreparedQuery {
             }
         }
         return asStatementOf(transaction, execution, executor -> execute(parameters, execution, executor));
-    }
-
-    /** Fails if the rows that a transaction sees would refuse this definition. Neither the store nor the transaction changes. */
-    public void rehearse(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
-        follow();
-        Transaction copy = transaction.copy();
-        try {
-            QueryEngine apart =
-                    engine.over(new RehearsalStore(engine.transactions().store()), copy);
-            CompiledStatement statement = source().prepareIn(apart).current();
-            requireAll(statement, parameters);
-            enter(copy, execution);
-            if (executed(statement.plan()) instanceof Plan.Defining definition) {
-                Outcome unused = execution.apply(() -> copy.execute(
-                        text,
-                        false,
-                        options.transactions(),
-                        store -> apart.executor()
-                                .in(copy, store)
-                                .rehearse(definition, arguments(statement, parameters, execution), execution)));
-            }
-        } finally {
-            copy.discard();
-            execution.forgetBlocks();
-        }
     }
 
     /** A write may have waited for the lock of a definition. It is then taken back and planned again, so that the commit does not fail. */

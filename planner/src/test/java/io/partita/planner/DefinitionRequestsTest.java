@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A transaction with one definition makes the same requests, however many other tables there are. */
 class DefinitionRequestsTest {
-    private static final SessionOptions OPTIONS = SessionOptions.DEFAULT
-            .withDialect(SessionOptions.Dialect.POSTGRESQL)
-            .withEdition(3);
+    private static final SessionOptions OPTIONS = SessionOptions.DEFAULT.withDialect(SessionOptions.Dialect.POSTGRESQL);
 
     /** These ask nobody. */
     private static final Set<String> LOCAL =

@@ -32,7 +32,7 @@ final class FittingRows {
             return items;
         } else if (isOwned) {
             return Math.min(items, VERY_MANY);
-        } else if (!execution.options().draftsDefinitions(store)
+        } else if (!execution.options().allowsDrafts(store)
                 || !writing.write().assigned().isEmpty()) {
             return items;
         }

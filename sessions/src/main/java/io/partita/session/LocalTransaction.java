@@ -42,9 +42,6 @@ public final class LocalTransaction implements SessionTransaction {
     private volatile @Nullable Draft draft;
     private volatile long savedBytes;
 
-    /** The transaction that has taken over its locks, until it begins. */
-    private volatile @Nullable Transaction heir;
-
     private record Saved(Savepoint items, DraftStore.Mark draft) {}
 
     LocalTransaction(QueryEngine engine, Transaction transaction) {
@@ -64,9 +61,7 @@ public final class LocalTransaction implements SessionTransaction {
 
     private Outcome run(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         if (StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES) {
-            return execution.options().draftsDefinitions(engine.catalog().capabilities())
-                    ? draft().execute(query, parameters, execution)
-                    : rehearse(query, parameters, execution);
+            return draft().execute(query, parameters, execution);
         }
         execution.setFittingRows(() -> fittingRows(query, execution));
         execution.forgetBlocks();
@@ -89,16 +84,6 @@ public final class LocalTransaction implements SessionTransaction {
         int before = transaction.size();
         return draft().relieve(execution)
                 && (before - transaction.size() > BUFFERED_ITEMS || !draft().owns(query.lastPlan()));
-    }
-
-    private Outcome rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        if (draft != null) {
-            draft.flush(execution);
-        }
-        if (hasWrites()) {
-            query.in(engine()).rehearse(parameters, execution, transaction);
-        }
-        return new Outcome.Done();
     }
 
     public boolean isDraft() {
@@ -139,11 +124,10 @@ public final class LocalTransaction implements SessionTransaction {
         return known;
     }
 
-    /** Only edition 2 takes a draft to save memory, because a transaction of edition 1 that fits one commit locks no table. */
+    /** A transaction that may go on in a draft takes one to save memory. */
     private PreparedQuery admitted(PreparedQuery query, Execution execution) {
         Draft known = draft;
-        if (known != null
-                || execution.options().draftsDefinitions(engine.catalog().capabilities())) {
+        if (execution.options().allowsDrafts(engine.catalog().capabilities())) {
             transaction.limitHeap(execution.options());
         }
         if (known == null) {
@@ -282,33 +266,6 @@ public final class LocalTransaction implements SessionTransaction {
     }
 
     @Override
-    public void spareLocks(Execution execution) {
-        TransactionLocks locks = transaction.locksIfAny();
-        if (locks != null && locks.hasExplicit()) {
-            // Both may still take locks.
-            transaction.checkDeferred();
-            if (draft != null) {
-                draft.flush(execution);
-            }
-            Transaction next = engine.begin(Isolation.READ_COMMITTED);
-            transaction.passLocksTo(next);
-            heir = next;
-        }
-    }
-
-    @Override
-    public LocalTransaction successor(Isolation isolation) {
-        Transaction next = heir;
-        if (next == null) {
-            return new LocalTransaction(engine, engine.begin(isolation));
-        }
-        heir = null;
-        next.setIsolation(isolation);
-        next.locks().keepExplicit();
-        return new LocalTransaction(engine, next);
-    }
-
-    @Override
     public void admit(Execution definition) {
         TransactionLocks locks = transaction.locksIfAny();
         definition.setLockedTables(locks == null ? Set.of() : locks.tables());
@@ -339,9 +296,5 @@ public final class LocalTransaction implements SessionTransaction {
             draft.close();
         }
         transaction.discard();
-        Transaction unbegun = heir;
-        if (unbegun != null) {
-            unbegun.discard();
-        }
     }
 }

@@ -6,8 +6,8 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.TableQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of a session. Its methods have the meaning of those of the planner's transaction. Where definitions do not belong to
- * their transactions, it only rehearses one. */
+/** A transaction of a session. Its methods have the meaning of those of the planner's transaction. It takes a definition only
+ * if it may go on in a draft. */
 public interface SessionTransaction extends ExecutionScope, TableQueue.Waiter {
     /** The query layer that binds its statements, which knows its own definitions. */
     QueryEngine engine();
@@ -29,12 +29,6 @@ public interface SessionTransaction extends ExecutionScope, TableQueue.Waiter {
     /** Ends the transaction, and returns what has to be sent, or null if there is nothing. The token is a random UUID. */
     @Nullable
     SessionCommit end(String token);
-
-    /** Makes its commit leave the locks of tables and the advisory locks to its {@link #successor}. After a failure, {@link #discard} ends them. */
-    void spareLocks(Execution execution);
-
-    /** Begins the next transaction of its block, after its commit. */
-    SessionTransaction successor(Isolation isolation);
 
     /** Lets a definition, which runs outside of it, pass its locks of tables. */
     void admit(Execution definition);

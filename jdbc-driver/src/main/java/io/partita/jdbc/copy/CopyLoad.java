@@ -109,7 +109,7 @@ public final class CopyLoad {
                 + " OVERRIDING SYSTEM VALUE VALUES ("
                 + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
-            boolean isWhole = execution.options().draftsDefinitions(insert.capabilities())
+            boolean isWhole = execution.options().allowsDrafts(insert.capabilities())
                     && execution.options().keepsStatementsWhole(insert.capabilities());
             if (read(data, insert, isWhole ? Transaction.mostRows(memory) + 1 : Long.MAX_VALUE, rows::add)) {
                 Writing all = () -> insertWhileReading(insert, rows, data, step);

@@ -110,7 +110,7 @@ public final class DescribedTypes {
         SqlType element = column.form().element();
         if ((element == null ? column.form() : column.form().ofElement()).equals(ValueForm.UUID)
                 && column.attribute() == null
-                && Meaning.COMPUTED_UUIDS.holdsIn(mapping.dialect(), mapping.edition())) {
+                && mapping.dialect().has(Meaning.COMPUTED_UUIDS)) {
             return JdbcType.of(column.type(), mapping, DeclaredType.of(element == null ? "UUID" : "UUID[]"), false);
         }
         // A view may know the type of its own items where those of its table differ.

@@ -5,6 +5,8 @@ import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.RemovedSettings;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.WorkLimits;
 import java.sql.SQLException;
@@ -24,13 +26,12 @@ public enum ConnectionProperty {
             "sql",
             "sql|partiql|postgresql",
             "Whose rules apply where SQL, DynamoDB's PartiQL and PostgreSQL differ, for instance about absent attributes and division."),
-    /** The old name of {@link #DIALECT}: it still works, and the driver does not list it. */
-    MANNER("manner", "sql", "sql|partiql|postgresql", "The old name of dialect."),
+    /** It has no effect, and the driver does not list it. */
     EDITION(
             "edition",
-            "3",
-            "1|2|3",
-            "Each edition replaces some harmful meanings of statements. New programs should choose 3."),
+            RemovedSettings.EDITION,
+            RemovedSettings.EDITION,
+            "Statements have one meaning, which release 0.6.0 calls edition 3."),
     UNKNOWN_NAMES(
             "unknownNames",
             "auto",
@@ -354,16 +355,9 @@ public enum ConnectionProperty {
         this.description = description;
     }
 
-    /** The properties that the driver lists: all but old names. */
+    /** The properties that the driver lists. */
     public static List<ConnectionProperty> listed() {
-        return Arrays.stream(values())
-                .filter(property -> property.current() == property)
-                .toList();
-    }
-
-    /** The property that holds the value: this one, or the one of which this is the old name. */
-    ConnectionProperty current() {
-        return this == MANNER ? DIALECT : this;
+        return Arrays.stream(values()).filter(property -> property != EDITION).toList();
     }
 
     /** As it stands in a URL. */
@@ -422,6 +416,7 @@ public enum ConnectionProperty {
                 return property;
             }
         }
+        refuse(() -> RemovedSettings.refuse(name));
         List<String> names = new ArrayList<>();
         for (ConnectionProperty property : listed()) {
             names.add(property.propertyName);
@@ -441,6 +436,8 @@ public enum ConnectionProperty {
     public String checked(String value) throws SQLException {
         if (this == TIME_ZONE) {
             return zone(value.strip());
+        } else if (this == EDITION) {
+            refuse(() -> RemovedSettings.requireEdition(value));
         } else if (isText()) {
             return value;
         }
@@ -452,6 +449,14 @@ public enum ConnectionProperty {
                 SqlState.INVALID_VALUE,
                 "'" + value + "' is no value of the connection property " + propertyName + "; use "
                         + (choices.equals(Allowed.ANY_NUMBER) ? range() : String.join(" or ", choices())));
+    }
+
+    private static void refuse(Runnable check) throws SQLException {
+        try {
+            check.run();
+        } catch (QueryException removed) {
+            throw SqlErrors.of(removed);
+        }
     }
 
     private static String zone(String value) throws SQLException {

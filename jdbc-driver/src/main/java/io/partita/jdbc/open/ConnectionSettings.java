@@ -54,8 +54,7 @@ public final class ConnectionSettings {
         this.typeMapping = new TypeMapping(
                 text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
                 text(ConnectionProperty.NUMBER_TYPE).equals("numeric"),
-                dialect,
-                (int) number(ConnectionProperty.EDITION));
+                dialect);
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
         this.queryTimeout = number(ConnectionProperty.QUERY_TIMEOUT);
@@ -72,7 +71,7 @@ public final class ConnectionSettings {
      */
     public ConnectionSettings with(ConnectionProperty property, String value) throws SQLException {
         Map<ConnectionProperty, String> changed = new EnumMap<>(values);
-        changed.put(property.current(), property.checked(value));
+        changed.put(property, property.checked(value));
         return new ConnectionSettings(changed, isOnEngine);
     }
 
@@ -82,11 +81,11 @@ public final class ConnectionSettings {
     }
 
     public String text(ConnectionProperty property) {
-        String value = values.get(property.current());
+        String value = values.get(property);
         return value == null ? defaultOf(property) : value;
     }
 
-    /** A cache serves no strong reads. Those cost twice the units, so the limit of scans doubles where the edition asks for them. */
+    /** A cache serves no strong reads. Those cost twice the units, so the limit of scans doubles where they are only the default. */
     private String defaultOf(ConnectionProperty property) {
         boolean isStrict = dialect.has(Meaning.STRICT_STATEMENTS);
         if (isStrict && STRICT.containsKey(property)) {
@@ -106,14 +105,12 @@ public final class ConnectionSettings {
     }
 
     private boolean hasEngineDefaults() {
-        return Meaning.ENGINE_DEFAULTS.holdsIn(dialect, (int) number(ConnectionProperty.EDITION))
-                && !text(ConnectionProperty.LIMITS).equals("amazon")
-                && isOnEngine.getAsBoolean();
+        return dialect.isSql() && !text(ConnectionProperty.LIMITS).equals("amazon") && isOnEngine.getAsBoolean();
     }
 
     /** Whether a property was given a value, which may be its default. */
     public boolean isSet(ConnectionProperty property) {
-        return values.containsKey(property.current());
+        return values.containsKey(property);
     }
 
     /** The value of a property whose values are numbers. */
@@ -134,11 +131,6 @@ public final class ConnectionSettings {
     /** What the stored names of the tables begin with, by the properties tablePrefix and database. */
     public String prefix() {
         return text(ConnectionProperty.TABLE_PREFIX) + Databases.prefixOf(text(ConnectionProperty.DATABASE));
-    }
-
-    /** Whether a new value takes the form that a sample of its table shows. */
-    public boolean followsSampledForms() {
-        return options().has(Meaning.SAMPLED_FORMS);
     }
 
     public TypeMapping typeMapping() {
@@ -197,7 +189,7 @@ public final class ConnectionSettings {
                         number(ConnectionProperty.MAX_WRITE_UNITS)),
                 is(ConnectionProperty.PUSH_DOWN),
                 true,
-                Integer.parseInt(text(ConnectionProperty.EDITION)),
+                false,
                 List.of(),
                 "");
     }

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -94,12 +93,9 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         return question < 0 ? url : url.substring(0, question);
     }
 
-    /**
-     * All properties with their defaults; values that are not text, as pools put them, by their text. The old name
-     * manner comes before dialect, which so decides if both are given.
-     */
+    /** All properties with their defaults; values that are not text, as pools put them, by their text. */
     static Map<String, String> texts(Properties properties) {
-        Map<String, String> texts = new TreeMap<>(Comparator.reverseOrder());
+        Map<String, String> texts = new TreeMap<>();
         properties.stringPropertyNames().forEach(name -> texts.put(name, properties.getProperty(name)));
         properties.forEach((name, value) -> texts.put(String.valueOf(name), String.valueOf(value)));
         return texts;

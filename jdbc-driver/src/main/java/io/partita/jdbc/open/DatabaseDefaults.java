@@ -3,11 +3,6 @@ package io.partita.jdbc.open;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Setting;
-import io.partita.planner.model.session.SettingChange;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -25,8 +20,7 @@ public record DatabaseDefaults(ConnectionUrl named, DatabaseSettings stored) {
      */
     public ConnectionUrl url() throws SQLException {
         ConnectionSettings settings = named.settings();
-        for (ConnectionProperty property :
-                List.of(ConnectionProperty.EDITION, ConnectionProperty.DIALECT, ConnectionProperty.TIME_ZONE)) {
+        for (ConnectionProperty property : List.of(ConnectionProperty.DIALECT, ConnectionProperty.TIME_ZONE)) {
             String value = stored.values().get(property.propertyName());
             try {
                 settings = value == null || settings.isSet(property) ? settings : settings.with(property, value);
@@ -40,27 +34,5 @@ public record DatabaseDefaults(ConnectionUrl named, DatabaseSettings stored) {
             }
         }
         return new ConnectionUrl(named.address(), named.target(), settings);
-    }
-
-    /** Checks the editions that a statement sets. */
-    public void requireEditions(Plan.ChangingSettings plan) throws SQLException {
-        for (SettingChange change : plan.changes()) {
-            if (change.setting().name().equals(Setting.EDITION) && change.value() != null) {
-                requireEdition(change.value());
-            }
-        }
-    }
-
-    /** Refuses an edition that does not exist, or that the server lacks while it may run the statements. */
-    public void requireEdition(String value) throws SQLException {
-        int edition = Integer.parseInt(ConnectionProperty.EDITION.checked(value));
-        if (stored.newestEdition() > 0
-                && edition > stored.newestEdition()
-                && !named.settings().text(ConnectionProperty.EXECUTION).equals("driver")) {
-            throw SqlErrors.of(new QueryException(
-                    QueryErrorCode.NOT_SUPPORTED,
-                    "the server is of an older release, and has no edition " + edition + "; upgrade it, choose edition="
-                            + stored.newestEdition() + ", or let the driver run the statements with execution=driver"));
-        }
     }
 }

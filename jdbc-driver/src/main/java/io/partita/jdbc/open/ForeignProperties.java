@@ -4,6 +4,7 @@ import io.partita.engine.api.error.EditDistance;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ClientInfoName;
+import io.partita.planner.model.session.RemovedSettings;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,7 @@ public final class ForeignProperties {
             if (ClientInfoName.isKnown(name)) {
                 clientInfo.setProperty(name, value);
             } else if (OWN.contains(name)
+                    || RemovedSettings.has(plain(name))
                     || EditDistance.nearest(plain(name), OWN, name.length() > SHORT_NAME ? 2 : 1)
                             .isPresent()) {
                 own.setProperty(name, value);
@@ -67,7 +69,7 @@ public final class ForeignProperties {
         return name.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
     }
 
-    /** Those of this driver, and the near misses of their names, which {@link ConnectionUrl} refuses. */
+    /** Those of this driver, the near misses of their names and those that are gone, which {@link ConnectionUrl} refuses. */
     public Properties own() {
         return own;
     }

@@ -15,6 +15,7 @@ import io.partita.jdbc.open.StoreTarget.PrivateMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +47,7 @@ public final class SharedStores {
         return lease(target, ConnectionSettings.DEFAULT);
     }
 
-    /** The same for a client whose edition and dialect a new database takes. */
+    /** The same for a client whose dialect a new database takes. */
     public StoreLease lease(StoreTarget target, ConnectionSettings creator) {
         if (target instanceof NamedMemory memory) {
             if (stores.containsKey(new NamedMemory(memory.name(), !memory.throttles()))) {
@@ -151,9 +152,7 @@ public final class SharedStores {
         try {
             if (isNew) {
                 Databases.of(store.items(), "")
-                        .found(DatabaseSettings.ofNew(
-                                (int) creator.number(ConnectionProperty.EDITION),
-                                creator.text(ConnectionProperty.DIALECT)));
+                        .found(Map.of(DatabaseSettings.DIALECT, creator.text(ConnectionProperty.DIALECT)));
             }
             return store;
         } catch (RuntimeException failure) {

@@ -40,13 +40,7 @@ public final class ViewsFile {
      */
     public static List<TemporaryView> read(ConnectionSettings settings) {
         String name = settings.text(ConnectionProperty.VIEWS_FILE);
-        return name.isEmpty()
-                ? List.of()
-                : new ViewScript(
-                                "the viewsFile " + name,
-                                new ViewsFile(name).text(),
-                                settings.options().edition())
-                        .views();
+        return name.isEmpty() ? List.of() : new ViewScript("the viewsFile " + name, new ViewsFile(name).text()).views();
     }
 
     /** Reads the file, so that a server with a wrong one does not start. */

@@ -11,11 +11,11 @@ import io.partita.planner.dump.DumpedPart;
 import io.partita.planner.dump.DumpedSchema;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.RuleSpelling;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Meaning;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class TableCopy {
         DROP
     }
 
-    /** Without a rule for conflicts, the target has to be new or empty. Without one for settings, its edition decides. */
+    /** Without a rule for conflicts, the target has to be new or empty. Without one for settings, the copy drops them. */
     public TableCopy(
             TableEnd source,
             TableEnd target,
@@ -165,7 +165,7 @@ public final class TableCopy {
     }
 
     private boolean isInert() {
-        return settings == null ? target.options().has(Meaning.INERT_COPIES) : settings == Settings.DROP;
+        return settings != Settings.KEEP;
     }
 
     /** An index that is younger than an item leaves it out if it does not fit, but refuses to take it. */
@@ -179,7 +179,8 @@ public final class TableCopy {
                         + " does not fit the key of the index " + index.name()
                         + ", so the copy adds that index after the items");
                 lateIndexes.add(alter + " ADD "
-                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, "").index(index));
+                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, "")
+                                .index(index));
                 target.execute(alter + " DROP INDEX " + Quoting.identifier(index.name(), true));
                 indexes.remove(index);
             }

@@ -12,18 +12,18 @@ import io.partita.planner.model.type.SqlType;
  * @param nativeDocuments whether maps, lists and sets are OTHER and ARRAY rather than JSON text
  * @param numeric whether exact numbers are NUMERIC rather than DECIMAL
  */
-public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptions.Dialect dialect, int edition) {
+public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptions.Dialect dialect) {
     public static final TypeMapping DEFAULT = new TypeMapping(false, false);
 
     public TypeMapping(boolean nativeDocuments, boolean numeric) {
-        this(nativeDocuments, numeric, SessionOptions.Dialect.SQL, 1);
+        this(nativeDocuments, numeric, SessionOptions.Dialect.SQL);
     }
 
     /** Whether the values of a column have the text, the scale and the type of number that PostgreSQL gives them. */
     public boolean hasForm(ColumnDescription column) {
         return dialect.has(Meaning.POSTGRESQL_TEXT)
                 || (column.isOfSqlTables()
-                        && Meaning.POSTGRESQL_TEXT.holdsOnSqlTables(dialect, edition)
+                        && Meaning.POSTGRESQL_TEXT.holdsOnSqlTables(dialect)
                         && (column.certainType() == SqlType.NUMBER || PostgresqlText.isCommon(column)));
     }
 
@@ -34,7 +34,7 @@ public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptio
 
     /** Whether a result names the schema of its tables. */
     public boolean namesSchema() {
-        return Meaning.PUBLIC_SCHEMA.holdsIn(dialect, edition);
+        return dialect.has(Meaning.PUBLIC_SCHEMA);
     }
 
     /** Whether a list is an ARRAY, whose elements have its declared type. */

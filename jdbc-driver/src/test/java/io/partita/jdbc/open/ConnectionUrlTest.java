@@ -128,7 +128,7 @@ class ConnectionUrlTest {
                         WorkLimits.DEFAULT,
                         true,
                         true,
-                        1,
+                        false,
                         List.of(),
                         ""));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);

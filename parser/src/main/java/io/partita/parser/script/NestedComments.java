@@ -4,8 +4,8 @@ import io.partita.parser.internal.TokenCursor;
 import java.util.Arrays;
 
 /**
- * Turns comments that nest into comments that do not. All other readers of SQL end a comment at its first closing mark, so a
- * stored view means the same in every edition and release.
+ * Turns comments that nest into comments that do not. All other readers of SQL end a comment at its first closing mark, also
+ * in the text of a stored view.
  */
 public final class NestedComments {
     private static final String OPEN = "/*";
@@ -27,6 +27,23 @@ public final class NestedComments {
             }
         }
         return new String(flat);
+    }
+
+    /** Takes a text whose comments do not nest, and returns one that means the same whether they nest or not. */
+    public static String withoutInnerOpenings(String text) {
+        StringBuilder plain = new StringBuilder(text);
+        TokenCursor tokens = new TokenCursor(text, true);
+        while (tokens.advance()) {
+            if (text.startsWith(OPEN, tokens.start()) && (tokens.isComment() || tokens.isHint())) {
+                int end = text.indexOf(CLOSE, tokens.start() + OPEN.length());
+                for (int at = text.indexOf(OPEN, tokens.start() + 1);
+                        at >= 0 && at < end;
+                        at = text.indexOf(OPEN, at + 1)) {
+                    plain.setCharAt(at, ' ');
+                }
+            }
+        }
+        return plain.toString();
     }
 
     /** Returns the offset after the comment. */

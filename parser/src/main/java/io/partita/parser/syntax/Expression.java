@@ -94,6 +94,14 @@ public sealed interface Expression extends Node {
                     && first.position().equals(first.name().position())
                     && first.position().offset() > root.position().offset();
         }
+
+        /** The last name in it, which is its root if no step is a name. */
+        public Identifier lastName() {
+            return steps.stream()
+                    .filter(NameStep.class::isInstance)
+                    .map(step -> ((NameStep) step).name())
+                    .reduce(root, (before, last) -> last);
+        }
     }
 
     /** Steps into the value of any other expression: {@code (SELECT …)[0].b}, {@code f(x).b}. */

@@ -198,8 +198,7 @@ final class Portal {
         if (effect == StatementEffect.DEFINES
                 && !execution
                         .options()
-                        .draftsDefinitions(
-                                session.connection().engine().catalog().capabilities())) {
+                        .allowsDrafts(session.connection().engine().catalog().capabilities())) {
             session.block().noteDefinition();
         }
         if (outcome instanceof Outcome.Rows result) {

@@ -18,8 +18,6 @@ import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.session.registry.SessionEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -67,17 +65,7 @@ public final class QueryLoop implements AutoCloseable {
         session.settings().start(process, settings);
         String own = Databases.nameIn(session.connection().prefix());
         if (!Databases.prefixOf(database).equals(Databases.prefixOf(own))) {
-            if (session.settings().options().has(Meaning.NAMED_DATABASES)) {
-                throw QueryException.unknownDatabase(database);
-            }
-            session.activity()
-                    .warn(
-                            Execution.Warning.OLDER_EDITION,
-                            !own.equals(Databases.DEFAULT)
-                                    ? "this port serves only the database \"" + own
-                                            + "\", so this session has its tables; edition 2 refuses any other name"
-                                    : "there is no database \"" + database
-                                            + "\", so this session has the tables of the default one; CREATE DATABASE adds it, and edition 2 refuses such a name");
+            throw QueryException.unknownDatabase(database);
         }
         ready();
     }

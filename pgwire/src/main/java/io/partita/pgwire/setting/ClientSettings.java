@@ -11,7 +11,6 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.SettingChange;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +58,7 @@ public final class ClientSettings {
     public void start(int process, Map<String, String> settings) throws SQLException {
         connection.servePort(this::requireAllowed);
         connection.startWith(PostgresqlSettings.BACKEND, String.valueOf(process));
-        // Properties come first, because the edition says how a time zone is read.
-        for (String name : settings.keySet().stream()
-                .sorted(Comparator.comparing(each -> !each.startsWith(Setting.PROPERTY)))
-                .toList()) {
+        for (String name : settings.keySet()) {
             Plan.ChangingSettings plan = new Plan.ChangingSettings(
                     List.of(SettingChange.of(name, settings.get(name), options(), unheard -> {})), false, name);
             connection.set(plan, newExecution());

@@ -39,7 +39,7 @@ public final class CostRules {
         this.spentAt = nanoClock.getAsLong();
     }
 
-    /** Another edition has other defaults for scans, which must not be looser than those that the operator has given. */
+    /** A property can change the default of another one, and the defaults for scans must not be looser than those that the operator has given. */
     SessionOptions applyTo(SessionOptions asked, SessionOptions given) {
         SessionOptions options = allowsLoosening
                 ? asked

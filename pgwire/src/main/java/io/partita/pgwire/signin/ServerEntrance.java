@@ -37,19 +37,12 @@ public final class ServerEntrance implements Entrance {
 
     private final SessionHost host;
     private final ConnectionSettings settings;
-    private final Map<String, String> fallback;
 
     private final Scram scram = new Scram();
 
     /** @param settings as {@link #settings} gives them */
     public ServerEntrance(SessionHost host, ConnectionSettings settings) {
-        this(host, settings, Map.of());
-    }
 
-    /** @param fallback the values for a database that stores none */
-    public ServerEntrance(SessionHost host, ConnectionSettings settings, Map<String, String> fallback) {
-
-        this.fallback = Map.copyOf(fallback);
         this.host = host;
         this.settings = settings;
     }
@@ -94,10 +87,7 @@ public final class ServerEntrance implements Entrance {
             throw Entrance.full();
         }
         return new SignedIn(
-                DirectConnection.to(
-                        workspace,
-                        own,
-                        workspace.store().databaseSettings(own.prefix()).orElse(fallback)),
+                DirectConnection.to(workspace, own, workspace.store().databaseSettings(own.prefix())),
                 new SessionOrigin(
                         Objects.requireNonNullElse(user.name(), ""),
                         Objects.requireNonNullElse(user.name(), name),
@@ -107,7 +97,7 @@ public final class ServerEntrance implements Entrance {
                 user::isValid);
     }
 
-    /** The settings for a client that asks for a database. The session deals with a name that no database has, because its edition decides on that. */
+    /** The settings for a client that asks for a database.  The session refuses a name that no database has. */
     private ConnectionSettings in(String wanted) throws SQLException {
         boolean exists = host.hasDatabase(settings.prefix(), wanted);
         String only = settings.text(ConnectionProperty.DATABASE);

@@ -125,7 +125,7 @@ public final class CopiedColumn {
         return hasCents;
     }
 
-    /** Edition 1 and earlier releases record only the stand-in of some types, which would take their bytes for other values. */
+    /** A table of a release before 0.7.0 may record only the stand-in of some types, which would take their bytes for other values. */
     private void refuseUnrecordedType(byte[] bytes) throws SQLException {
         if (field.modifier() == MONEY_MODIFIER
                 && declared.base() == PostgresqlType.NUMERIC
@@ -155,7 +155,7 @@ public final class CopiedColumn {
     private SQLException unrecorded(PostgresqlType type) {
         return WireError.BAD_BINARY.of("the bytes look like a value of the type " + type.typeName()
                 + ", but the column has the type " + declared.name()
-                + "; declare it again in edition 2 with ALTER COLUMN ... TYPE, or choose the FORMAT text or csv");
+                + "; declare it again with ALTER COLUMN ... TYPE, or choose the FORMAT text or csv");
     }
 
     /** The bytes of a value, or null for NULL. */

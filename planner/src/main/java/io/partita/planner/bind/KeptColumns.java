@@ -36,7 +36,7 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
                 name,
                 NameCase.SENSITIVE,
                 create.columns().stream().map(Identifier::text).toList(),
-                View.markOf(Meaning.EDITION_OF_SQL_TABLES) + text,
+                text,
                 List.of(),
                 Instant.EPOCH);
         SqlCatalog catalog = catalogOf(written, create);
@@ -54,10 +54,7 @@ record KeptColumns(Binding binding, List<ColumnDescription> columns) {
                             ViewBinder.names(view),
                             apart.within(view, List.of()).on(catalogOf(view, create)))
                     .columns();
-            return shapes(now).equals(shapes(columns))
-                    ? listed.substring(
-                            View.markOf(Meaning.EDITION_OF_SQL_TABLES).length())
-                    : text;
+            return shapes(now).equals(shapes(columns)) ? listed : text;
         } catch (QueryException ambiguous) {
             CallLimit.current().check();
             return text;

@@ -12,6 +12,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.RemovedSettings;
 import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.SettingChange;
 import java.util.Locale;
@@ -92,7 +93,7 @@ record SessionBinder(Binding binding) {
     /** Returns null for any setting but these two, under which a plan is cached. */
     private @Nullable String inForce(String name) {
         return switch (name) {
-            case "edition", Setting.EDITION -> String.valueOf(binding.options().edition());
+            case "edition", Setting.EDITION -> RemovedSettings.EDITION;
             case "dialect", Setting.PROPERTY + "dialect" ->
                 binding.options().dialect().name().toLowerCase(Locale.ROOT);
             default -> null;

@@ -29,7 +29,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class StatementBinder {
 
     private BoundStatement staged(Statement statement) {
         if (writes(statement)) {
-            binding.views().reads().beginWrite(binding.has(Meaning.GUARDED_ENTITIES), SingleTableQuery::combinesRows);
+            binding.views().reads().beginWrite(SingleTableQuery::combinesRows);
         }
         stages.bind(statement);
         BoundStatement main = main(statement);

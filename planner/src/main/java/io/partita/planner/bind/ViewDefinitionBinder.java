@@ -21,6 +21,7 @@ import io.partita.planner.bind.query.ViewQueryBinder;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.bind.view.WrittenRules;
+import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.bind.write.EntityAdvice;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
@@ -30,9 +31,11 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.older.ViewMarks;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
@@ -46,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,10 +74,8 @@ public final class ViewDefinitionBinder {
                         binding.text(),
                         create.query().position().offset(),
                         binding.options().dialect()),
-                View.editionAt(
-                        binding.text(),
-                        create.query().position().offset(),
-                        binding.options().edition()));
+                ViewMarks.hasDocumentRulesAt(
+                        binding.text(), create.query().position().offset()));
     }
 
     /** @param source the text to which the positions of the query refer */
@@ -82,7 +84,7 @@ public final class ViewDefinitionBinder {
             String source,
             @Nullable WrittenRules rules,
             SessionOptions.Dialect dialect,
-            int edition) {
+            boolean hasDocumentRules) {
         Identifier name = create.view();
         if (create.orReplace() && create.ifNotExists()) {
             throw BindingRefusals.invalid(
@@ -101,12 +103,14 @@ public final class ViewDefinitionBinder {
         }
         Position query = create.query().position();
 
-        String text = View.text(source.substring(query.offset(), query.offset() + query.length()), dialect)
-                + (rules == null ? "" : " " + rules.text());
+        String text =
+                View.text(source.substring(query.offset(), query.offset() + query.length()), dialect, hasDocumentRules)
+                        + (rules == null ? "" : " " + rules.text());
         requireShort(text, query);
         OpenViews views = OpenViews.none().with(stored);
-        BoundView bound = bound(
-                create, source, rules, binding.options().withDialect(dialect).withEdition(edition), views);
+        SessionOptions options = binding.options().withDialect(dialect).withDocumentRules(hasDocumentRules);
+        Supplier<BoundView> binder = () -> bound(create, source, rules, options, views);
+        BoundView bound = hasDocumentRules ? binding.names().inView(options, binder) : binder.get();
         checkNames(create, bound);
         if (rules != null && bound instanceof BoundView.OfItems items) {
             new EntityAdvice(binding, items.query().table().through(items.entity())).ofRules();
@@ -119,7 +123,7 @@ public final class ViewDefinitionBinder {
             if (existing instanceof View replaced && create.orReplace()) {
                 kept.requireThoseOf(replaced, name.position());
             }
-            if (edition >= Meaning.EDITION_OF_SQL_TABLES
+            if (!hasDocumentRules
                     && (dialect.has(Meaning.DECLARED_NAMES)
                             || views.tables().stream().noneMatch(this::isOpen))) {
                 text = kept.listedIn(text, create, stored);
@@ -144,15 +148,14 @@ public final class ViewDefinitionBinder {
         if (!create.isTemporary() && views.tables().stream().anyMatch(StoredNames::isTemporary)) {
             throw invalid("a stored view cannot read a temporary table; write CREATE TEMPORARY VIEW", name.position());
         }
-        int needed = views.ofEdition().getOrDefault(stored, 1);
-        String mark = needed > 1 ? View.markOf(needed) : "";
+
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
         View view = new View(
                 stored,
                 nameCase,
                 columns,
-                mark + text + (create.checksWrites() ? View.CHECK_OPTION : ""),
+                text + (create.checksWrites() ? View.CHECK_OPTION : ""),
                 List.copyOf(views.tables()),
                 Instant.EPOCH);
         List<SqlTable> tables =
@@ -261,7 +264,7 @@ public final class ViewDefinitionBinder {
                 view.checksWrites(),
                 position);
         return new Plan.RenamingView(
-                view, create(copy, view.query(), WrittenRules.of(view), view.dialect(), view.edition()));
+                view, create(copy, view.query(), WrittenRules.of(view), view.dialect(), view.hasDocumentRules()));
     }
 
     /** The plan of DROP VIEW. All names are looked up before the first view is dropped. */
@@ -298,25 +301,36 @@ public final class ViewDefinitionBinder {
         return (View) named;
     }
 
-    /** Whether the rules of edition 3 hold for a view of these tables. */
+    /** Whether a view of these tables keeps its columns, and keeps what it uses from being dropped. */
     boolean readsSqlTables(Collection<String> tables) {
         SqlCatalog catalog = binding.catalog();
-        return binding.has(Meaning.KEPT_DEPENDENCIES)
-                && tables.stream()
-                        .allMatch(table ->
-                                !catalog.hasTable(table) || catalog.table(table).isSqlTable());
+        return tables.stream()
+                .allMatch(table ->
+                        !catalog.hasTable(table) || catalog.table(table).isSqlTable());
     }
 
     private DefinedNames names() {
         return DefinedNames.of(binding);
     }
 
-    /** The statement that creates a view with its present meaning, in a session of any edition. */
-    public static String portableStatement(View view, SqlCatalog catalog) {
+    /**
+     * The statement that creates a view with its meaning. It has the mark of the rules of documents only if they matter.
+     *
+     * @throws QueryException if the view cannot be read any more
+     */
+    public static String statement(View view, SqlCatalog catalog) {
         Binding binding = outsideStatements(catalog);
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
-        boolean needsMark = view.edition() == 1 && binding.views().ofEdition().containsKey(view.name());
-        return (needsMark ? view.rewritten(View.markOf(1) + view.query(), view.tables(), null) : view).statement();
+        if (!view.hasDocumentRules()
+                || binding.views().dependOnRules().contains(view.name())
+                || !binding.names().dependency().withUndeclaredNames().isEmpty()
+                || (new ViewDefinitionBinder(binding)
+                                .readsSqlTables(binding.views().tables())
+                        && !FollowingViews.withoutStars(view, catalog).equals(view.query()))) {
+            return view.statement();
+        }
+        return view.rewritten(view.query().substring(RuleText.DOCUMENT_RULES_MARK.length()), view.tables(), null)
+                .statement();
     }
 
     /**

@@ -5,7 +5,6 @@ import io.partita.engine.api.scope.Databases;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.script.MaskedText;
-import io.partita.parser.script.NestedComments;
 import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
@@ -20,11 +19,11 @@ import io.partita.planner.bind.definition.TemporaryOption;
 import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
@@ -58,12 +57,21 @@ final class Compilation {
         this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
                 ? LongNames.cut(qualifiers.text(), shared.with(options))
                 : qualifiers.text();
-        this.options = options;
         Statement written = parse(text, options.dialect());
+        this.options = hasDocumentRules(written) ? options.withDocumentRules(true) : options;
         this.catalog = shared.with(options).qualified(TemporaryOption.marking(written, qualifiers));
         this.statement = options.dialect().has(Meaning.POSTGRESQL_NAMES) && SqlDefinitions.include(written, catalog)
                 ? StatementParser.parseFolded(text)
                 : written;
+    }
+
+    /** The shell puts the mark before each definition of an older dump. No other statement can ask for those rules. */
+    private boolean hasDocumentRules(Statement written) {
+        return text.startsWith(RuleText.DOCUMENT_RULES_MARK)
+                && (written instanceof Statement.CreateTable
+                        || written instanceof Statement.AlterTable
+                        || written instanceof Statement.CreateIndex
+                        || written instanceof Statement.OfTypes);
     }
 
     private static Qualifiers qualifiers(String text, String database, SessionOptions options) {
@@ -176,14 +184,11 @@ final class Compilation {
             Literals literals, Map<Integer, SqlType> times, @Nullable Long taken, Estimator estimator) {
         ParameterSlots parameters = new ParameterSlots(times);
         Binding binding = new Binding(text, catalog, options, parameters, literals);
-        if (options.precedes(Meaning.NESTED_COMMENTS)
-                && !NestedComments.flatten(text).equals(text)) {
-            binding.warnings().add(Execution.Warning.ofEdition("a comment within a comment needs its own */"));
-        }
+
         MisspeltHints.check(binding);
         BoundStatement bound = bind(binding, estimator);
         binding.warnings().addAll(binding.names().additions());
-        binding.warnings().addAll(binding.names().memberWarnings());
+
         Plan plan = plan(bound, estimator, taken);
         List<Integer> slots = literals instanceof LiftedLiterals lifted ? lifted.slots() : null;
         return new CompiledStatement(

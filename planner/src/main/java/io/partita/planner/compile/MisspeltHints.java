@@ -4,8 +4,6 @@ import io.partita.parser.script.ScriptReader;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,11 +16,10 @@ final class MisspeltHints {
             "[\\s+*]*+(?:(?:DRY[_ -]?RUN|(?:RATE|JOB)\\s*\\([^()]{0,120}\\))[ \\t,]*+){1,3}";
     private static final Pattern COMMENT =
             Pattern.compile("\\s*+(?:/\\*(?!\\+)" + HINTS + "\\s*\\*/|--" + HINTS + "\\R)", Pattern.CASE_INSENSITIVE);
-    private static final String CURE = "a hint begins with /*+, without a space before the plus";
 
     private MisspeltHints() {}
 
-    /** @throws QueryException INVALID_STATEMENT in edition 3 */
+    /** @throws QueryException INVALID_STATEMENT */
     static void check(Binding binding) {
         String text = binding.text();
         if (!binding.options().dialect().isSql()
@@ -34,14 +31,9 @@ final class MisspeltHints {
                                 .lookingAt())) {
             return;
         }
-        if (binding.has(Meaning.CHECKED_HINTS)) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_STATEMENT,
-                    "DRY_RUN, RATE or JOB stands in a comment, so the statement would write at once; " + CURE);
-        }
-        binding.warnings()
-                .add(new Execution.Warning(
-                        Execution.Warning.WITHOUT_EFFECT,
-                        "DRY_RUN, RATE or JOB stands in a comment, so the statement has written without it; " + CURE));
+        throw new QueryException(
+                QueryErrorCode.INVALID_STATEMENT,
+                "DRY_RUN, RATE or JOB stands in a comment, so the statement would write at once;"
+                        + " a hint begins with /*+, without a space before the plus");
     }
 }

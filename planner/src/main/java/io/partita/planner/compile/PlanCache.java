@@ -50,7 +50,7 @@ final class PlanCache {
     private record TextKey(
             String text,
             Dialect dialect,
-            int edition,
+
             boolean consistentReads,
             ScanPolicy scanPolicy,
             double scanLimitUnits,
@@ -62,7 +62,6 @@ final class PlanCache {
             return new TextKey(
                     text,
                     options.dialect(),
-                    options.edition(),
                     options.consistentReads(),
                     options.scanPolicy(),
                     options.scanLimitUnits(),

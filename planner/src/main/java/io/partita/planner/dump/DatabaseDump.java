@@ -52,18 +52,15 @@ public record DatabaseDump<E extends Exception>(
             requireReadable(SystemTable.VIEWS);
             requireReadable(SystemTable.TYPES);
         }
-        script.write(
-                FIRST_LINE + "-- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE\n");
+        script.write(FIRST_LINE
+                + "-- Partita dump, format 2. Load it into an empty database: partita sql DATABASE -f FILE\n");
         Map<String, String> settings =
                 part.isWhole() ? catalog.databases().settings().values() : Map.of();
         writeStatements(DatabaseSettings.NAMES.stream()
                 .filter(settings::containsKey)
                 .map(name -> "ALTER DATABASE IF EMPTY SET " + name + " = " + literal(settings.get(name)))
                 .toList());
-        // The script names each meaning of edition 3 that it needs. That edition would give them to older tables and
-        // rules too.
-        String edition = settings.get(DatabaseSettings.EDITION);
-        writeStatements(edition == null ? List.of() : List.of("SET edition = 2"));
+
         writeStatements(schema.beforeRows());
         if (hasRows) {
             writeRows(schema.tables());
@@ -80,7 +77,7 @@ public record DatabaseDump<E extends Exception>(
                     "\n-- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.\n");
         }
         writeStatements(schema.afterRows());
-        writeStatements(edition == null ? List.of() : List.of("RESET edition"));
+
         script.write("\n-- End of the dump.\n");
         script.flush();
         List<String> warnings = new ArrayList<>(schema.warnings());

@@ -4,7 +4,9 @@ import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.definition.RuleSpellings;
 import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.RuleSpelling;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
@@ -51,8 +53,9 @@ public record DumpedSchema(
         List<String> after = new ArrayList<>();
         for (UserType type : types(catalog, tables, part)) {
             if (type instanceof Domain domain) {
-                before.add(domain(domain));
-                after.addAll(checks(domain, hasRows));
+                RuleSpelling spelling = new RuleSpellings(catalog, SessionOptions.Dialect.SQL).of(domain);
+                before.add(domain(domain, spelling));
+                after.addAll(checks(domain, spelling, hasRows));
             } else {
                 before.add(enumType((EnumType) type));
             }
@@ -141,22 +144,25 @@ public record DumpedSchema(
                 + type.labels().stream().map(StoredLiteral::text).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private static String domain(Domain domain) {
+    private static String domain(Domain domain, RuleSpelling spelling) {
         DeclaredType base = DeclaredType.of(domain.base());
         return "CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS "
                 + (domain.alias() == null
-                        ? DefinitionText.exactType(base, base.shown())
+                        ? DefinitionText.exactType(base, base.shown(), false)
                         : domain.alias() + (base.element() == null ? "" : "[]"))
                 + (domain.isRequired() ? " NOT NULL" : "")
-                + (domain.byDefault() == null ? "" : " DEFAULT " + domain.byDefault());
+                + (domain.byDefault() == null
+                        ? ""
+                        : " DEFAULT " + spelling.ofDefault().apply(domain.byDefault()));
     }
 
     /** They follow the rows, as the checks of tables do, because a stored row may break them. */
-    private static List<String> checks(Domain domain, boolean hasRows) {
+    private static List<String> checks(Domain domain, RuleSpelling spelling, boolean hasRows) {
         return new TreeMap<>(domain.checks())
                 .entrySet().stream()
                         .map(check -> "ALTER DOMAIN " + TypeName.quoted(domain.name()) + " ADD CONSTRAINT "
-                                + RuleText.ofName(check.getKey()) + " CHECK (" + check.getValue() + ")"
+                                + RuleText.ofName(check.getKey()) + " CHECK ("
+                                + spelling.ofRow().apply(check.getValue()) + ")"
                                 + (hasRows ? " NOT VALID" : ""))
                         .toList();
     }

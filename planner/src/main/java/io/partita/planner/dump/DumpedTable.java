@@ -8,6 +8,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.bind.definition.RuleSpellings;
 import io.partita.planner.model.catalog.CapacityText;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -18,6 +19,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.StoredLiteral;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -59,6 +61,7 @@ final class DumpedTable {
                 definition.withName(table.name()),
                 expiry,
                 readable("point-in-time recovery", () -> catalog.historyDays(source.name()), 0),
+                new RuleSpellings(catalog, SessionOptions.Dialect.SQL).of(source),
                 sequences.identityOptions(table));
     }
 

@@ -41,7 +41,7 @@ final class DumpedViews {
         }
         String statement;
         try {
-            statement = ViewDefinitionBinder.portableStatement(view, catalog);
+            statement = ViewDefinitionBinder.statement(view, catalog);
         } catch (QueryException broken) {
             if (broken.getCause() instanceof StoreException) {
                 throw broken;

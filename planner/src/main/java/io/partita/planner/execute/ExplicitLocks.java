@@ -7,7 +7,6 @@ import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.AdvisoryLocks;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 
@@ -22,10 +21,7 @@ record ExplicitLocks(Transaction transaction, Workers.Pause pause) implements Ad
     Outcome lock(Plan.LockingTables plan, Execution execution) {
         TransactionOptions options = execution.options().transactions();
         Contention waiting = new Contention(pause, execution, plan.waits() ? options.lockTimeout() : Duration.ZERO);
-        if (!options.locksWrites() && !execution.options().has(Meaning.PATIENT_DEFINITIONS)) {
-            execution.warn(new Execution.Warning(
-                    Execution.Warning.NOT_LOCKED, "LOCK TABLE holds up only the writers that have writeLocks=true"));
-        }
+
         return execution.apply(() -> {
             plan.locks().forEach(lock -> transaction.locks().lockTable(lock, waiting));
             return new Outcome.Done();

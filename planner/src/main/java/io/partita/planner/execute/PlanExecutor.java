@@ -33,11 +33,9 @@ import io.partita.planner.execute.schema.BackupExecutor;
 import io.partita.planner.execute.schema.DatabaseExecutor;
 import io.partita.planner.execute.schema.DefinitionExecutor;
 import io.partita.planner.execute.schema.DefinitionLocks;
-import io.partita.planner.execute.schema.DefinitionRehearsal;
 import io.partita.planner.execute.schema.ShortNames;
 import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.execute.schema.change.TableChanges;
-import io.partita.planner.execute.schema.change.TableRehearsal;
 import io.partita.planner.execute.schema.restore.TableAdoption;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.QueriedItems;
@@ -198,7 +196,7 @@ public final class PlanExecutor {
             if (defining instanceof Plan.OfBackups backups) {
                 new BackupExecutor(catalog, context(store, arguments, execution, true), changes(execution))
                         .execute(backups);
-                advise(defining, execution);
+                execution.withdrawAdvice();
                 return new Outcome.Done();
             }
             ReadContext context =
@@ -212,7 +210,7 @@ public final class PlanExecutor {
                         return items;
                     });
             new DefinitionLocks(transactions, catalog, context).around(defining, () -> executor.execute(defining));
-            advise(defining, execution);
+            execution.withdrawAdvice();
             return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
                     ? new Outcome.Done()
                     : new Outcome.Count(copied.get(0).count());
@@ -246,6 +244,7 @@ public final class PlanExecutor {
                     showing,
                     catalog.with(execution.options()),
                     transactions.store(),
+                    definitions,
                     execution.options().dialect()));
         } else if (plan instanceof Plan.Describing describing) {
             return new Outcome.Rows(ShownRows.of(describing, catalog, transactions.store()));
@@ -290,23 +289,6 @@ public final class PlanExecutor {
         return results;
     }
 
-    /** Does what {@link DefinitionRehearsal} says, as a statement of a transaction on a store for rehearsals. */
-    public Outcome rehearse(Plan.Defining plan, Arguments arguments, Execution execution) {
-        Function<Plan.Filling, RowSource> queries = filling ->
-                new QueriedItems(allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
-        return translating(() -> {
-            new DefinitionRehearsal(
-                            catalog,
-                            new DefinitionExecutor(
-                                    catalog, clock, upkeep(execution), transactions::newLocks, definitions, queries),
-                            new TableRehearsal(
-                                    catalog, clock, context(store, arguments, execution, true), transactions::newLocks),
-                            queries)
-                    .run(plan);
-            return new Outcome.Done();
-        });
-    }
-
     private PlanExecutor forEachRow(WritePlan write, Execution execution) {
         return ConstrainedWrites.areNeeded(write)
                 ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
@@ -336,14 +318,6 @@ public final class PlanExecutor {
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
         return new ConstrainedWrites(
                 write, atomic(execution), catalog, definitions::defaultsOf, context(arguments, execution, true));
-    }
-
-    private static void advise(Plan.Defining done, Execution execution) {
-        if (execution.options().has(Meaning.QUIET_DEFINITIONS)) {
-            execution.withdrawAdvice();
-        } else {
-            ShortNames.warn(done, execution);
-        }
     }
 
     private Outcome setConstraints(Plan.SettingConstraints plan, Execution execution) {
@@ -535,7 +509,7 @@ public final class PlanExecutor {
 
     /** Whether writes wait for the locks of tables although they lock no rows. */
     private boolean locksOnlyTables(Execution execution) {
-        return execution.options().has(Meaning.PATIENT_DEFINITIONS)
+        return execution.options().dialect().isSql()
                 && !execution.options().transactions().locksWrites()
                 && catalog.isOnEngine();
     }

@@ -62,7 +62,7 @@ class WritesWithoutAlgebraTest {
             try (ItemStore store = Bench.memory()) {
                 StatementCompiler compiler =
                         new StatementCompiler(new SqlCatalog(store, InstantSource.system(), Runnable::run));
-                Plan create = compiler.compile("CREATE TABLE orders (id STRING PRIMARY KEY)", SessionOptions.DEFAULT)
+                Plan create = compiler.compile("CREATE TABLE orders (id STRING PARTITION KEY)", SessionOptions.DEFAULT)
                         .plan();
                 store.createTable(((Plan.CreatingTable) create).definition());
                 STATEMENTS.forEach(statement -> compiler.compile(statement, SessionOptions.DEFAULT));

@@ -129,7 +129,7 @@ public final class Relations {
                 new WorkLimits(0, 10),
                 true,
                 true,
-                1,
+                false,
                 List.of(),
                 "");
     }

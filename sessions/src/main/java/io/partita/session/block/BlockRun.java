@@ -45,7 +45,7 @@ public final class BlockRun {
         Optional<Block> refused = target.undoesDefinitions() ? Optional.empty() : UndoNeeds.firstBeyondUndo(block);
         if (refused.isPresent()) {
             throw BlockError.NOT_IN_BLOCK.of(place(refused.get().line())
-                    + "a handler would have to take a definition back, which needs edition 2 on Partita's engine;"
+                    + "a handler would have to take a definition back, which needs Partita's engine without limits=amazon;"
                     + " give each definition its own BEGIN … EXCEPTION … END. Nothing has changed");
         }
         noteCount(0, true);

@@ -13,8 +13,7 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 
 /** The commit of a transaction in a server. The client knows only its token, and so can settle it, but not send it again. */
-record RemoteCommit(
-        RemoteSession session, SessionChannel channel, RequestToken unique, boolean hasDefinitions, boolean sparesLocks)
+record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken unique, boolean hasDefinitions)
         implements SessionCommit {
     @Override
     public String token() {
@@ -49,7 +48,7 @@ record RemoteCommit(
 
     private Reply exchange(SessionOptions options) throws SessionLost {
         try {
-            return channel.exchange(new SessionRequest.Commit(token(), options, sparesLocks), CallLimit.current());
+            return channel.exchange(new SessionRequest.Commit(token(), options, false), CallLimit.current());
         } catch (QueryException unsent) {
             channel.release(new SessionRequest.Discard());
             throw unsent;

@@ -9,6 +9,7 @@ import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -169,8 +170,12 @@ public final class RemoteSession implements SqlSession {
             boolean isBatch,
             Execution execution,
             SessionRequest.Mode mode) {
+        PreparedQuery.Source source = query.source();
+        // A server of 0.6.0 does not know the mark of an older dump, but runs such a statement in its edition 2.
         return new SessionRequest.Execute(
-                query.source(),
+                source.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
+                        ? source.with(source.options().withDocumentRules(true))
+                        : source,
                 parameters,
                 isBatch,
                 new SessionRequest.Settings(

@@ -46,7 +46,6 @@ final class RemoteTransaction implements SessionTransaction {
 
     private volatile int savepoints;
     private volatile boolean hasBegun;
-    private volatile boolean sparesLocks;
     private volatile @Nullable Execution running;
 
     /** Guarded by the lock, which a request holds until its reply. */
@@ -222,25 +221,10 @@ final class RemoteTransaction implements SessionTransaction {
                             new RequestToken(bound.home()
                                     .steer(RequestToken.unique(UUID.fromString(token))
                                             .text())),
-                            imitation != null,
-                            sparesLocks);
+                            imitation != null);
         } finally {
             lock.unlock();
         }
-    }
-
-    @Override
-    public void spareLocks(Execution execution) {
-        sparesLocks = true;
-        local.spareLocks(execution);
-    }
-
-    @Override
-    public SessionTransaction successor(Isolation isolation) {
-        RemoteTransaction next = new RemoteTransaction(session, local.successor(isolation), isolation);
-        next.channel = channel;
-        next.isLocal = isLocal;
-        return next;
     }
 
     /** A server does the same for the transaction that it has. */

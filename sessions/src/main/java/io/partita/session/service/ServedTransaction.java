@@ -77,21 +77,17 @@ final class ServedTransaction {
         if (ending == null) {
             return new Payload.Committed(List.of());
         }
-        LocalTransaction next = null;
+
         try {
-            if (request.sparesLocks()) {
-                ending.spareLocks(Execution.of(options));
-            }
+
             SessionCommit commit = ending.end(request.token());
-            Payload committed =
-                    ending.isDraft() ? watched.get().apply(() -> send(commit, options)) : send(commit, options);
-            next = request.sparesLocks() ? ending.successor(isolation) : null;
-            return committed;
+            return ending.isDraft() ? watched.get().apply(() -> send(commit, options)) : send(commit, options);
+
         } catch (RuntimeException failure) {
             ending.discard();
             throw failure;
         } finally {
-            current = next;
+            current = null;
         }
     }
 

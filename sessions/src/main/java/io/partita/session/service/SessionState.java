@@ -6,10 +6,12 @@ import io.partita.engine.api.table.DatabaseHome;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.RemovedSettings;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
 import io.partita.session.LocalSession;
@@ -165,8 +167,18 @@ final class SessionState {
         return lastGranted;
     }
 
+    /**
+     * Refuses a driver of 0.6.0 in edition 1 or 2. Two statements come in those editions from any connection: a definition of an older dump,
+     * and the LOCK TABLE by which such a driver waits for a table.
+     */
     private PreparedQuery.Source granted(PreparedQuery.Source asked) {
-        return new PreparedQuery.Source(asked.text(), granted(asked.options()), asked.returned(), asked.times());
+        if (!asked.options().hasDocumentRules()) {
+            return asked.with(granted(asked.options()));
+        } else if (!asked.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
+                && !asked.text().matches("LOCK TABLE \"[^\"]*\" IN ROW SHARE MODE")) {
+            throw RemovedSettings.formerEdition("the edition 1 or 2 of this connection");
+        }
+        return asked.with(granted(asked.options().withDocumentRules(false)));
     }
 
     private Payload explain(SessionRequest.Explain request) {
@@ -206,16 +218,17 @@ final class SessionState {
         Plan plan = query.lastPlan();
         StatementEffect effect = StatementEffect.of(plan);
         boolean inTransaction = request.mode().inTransaction();
-        boolean isOnlyRehearsed = inTransaction
+        boolean isIrrevocable = inTransaction
                 && effect == StatementEffect.DEFINES
-                && !statement.execution().options().draftsDefinitions(query.capabilities());
+                && !statement.execution().options().allowsDrafts(query.capabilities());
         if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.ChangingTemporaryViews
                 || plan instanceof Plan.OfPort
                 || plan instanceof Plan.RunningBlock
                 || (plan instanceof Plan.LockingTables && !inTransaction)
-                || (request.isBatch() && (plan instanceof Plan.Reading || isOnlyRehearsed))) {
+                || isIrrevocable
+                || (request.isBatch() && plan instanceof Plan.Reading)) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
         } else if (effect != StatementEffect.DEFINES || inTransaction) {

@@ -226,7 +226,7 @@ final class RecordCodec<T> {
         List<String> names = Stream.of(declared).map(RecordComponent::getName).toList();
         List<Layout.Member> members = layout.members(type, Set.copyOf(names));
         int[] positions = members.stream()
-                .mapToInt(member -> names.indexOf(member.name()))
+                .mapToInt(member -> names.indexOf(member.declared()))
                 .toArray();
         Part[] components = new Part[positions.length];
         Arrays.setAll(components, i -> ofComponent(declared[positions[i]], members.get(i)));
@@ -256,7 +256,7 @@ final class RecordCodec<T> {
         if (!has(member)) {
             return implied(accessor, member);
         }
-        Part part = part(component.getGenericType());
+        Part part = member.form() == null ? part(component.getGenericType()) : converted(member.form());
         boolean isOptional = kind == Kind.REPLY && !component.getType().isPrimitive();
         return new Part(
                 (out, owner) -> {
@@ -269,6 +269,13 @@ final class RecordCodec<T> {
                     }
                 },
                 in -> !isOptional || in.bytes.readFlag() ? part.reader.apply(in) : null);
+    }
+
+    private Part converted(Layout.Form form) {
+        Part part = part(form.type());
+        return new Part(
+                (out, value) -> part.writer.accept(out, form.sent().apply(value)),
+                in -> form.received().apply(part.reader.apply(in)));
     }
 
     /** A component of a later revision has no bytes. */

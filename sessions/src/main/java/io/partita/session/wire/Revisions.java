@@ -8,6 +8,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.older.ViewMarks;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -123,7 +124,24 @@ final class Revisions {
             .with(SessionRequest.Outline.class, "")
             .with(Payload.Outline.class, "catalog")
             .with(BrokenConstraint.class, "name table parts duplicate detail")
-            .with(DatabaseHome.class, "leader position homes");
+            .with(DatabaseHome.class, "leader position homes")
+            // The editions before 3 are those with the rules of documents.
+            .converting(
+                    SessionOptions.class,
+                    "edition",
+                    new Layout.Form(
+                            "hasDocumentRules",
+                            int.class,
+                            flag -> (boolean) flag ? 2 : 3,
+                            edition -> (int) edition < 3))
+            .converting(
+                    TemporaryView.class,
+                    "query",
+                    new Layout.Form(
+                            "query",
+                            String.class,
+                            query -> ViewMarks.marked((String) query),
+                            marked -> ViewMarks.query((String) marked)));
 
     private Revisions() {}
 }

@@ -48,7 +48,7 @@ public sealed interface SessionRequest {
     /**
      * Commits the transaction. If the reply is lost, the client settles the token at any node.
      *
-     * @param sparesLocks whether the next transaction gets its locks of tables and its advisory locks
+     * @param sparesLocks always false; revision 4 has a place for it
      */
     record Commit(String token, SessionOptions options, boolean sparesLocks) implements SessionRequest {}
 

@@ -60,7 +60,7 @@ class MessagesTest {
         return new SessionRequest.Execute(
                 new PreparedQuery.Source(
                         "SELECT ?",
-                        SessionOptions.DEFAULT.withEdition(3).withMaxIntermediateBytes(256 << 20),
+                        SessionOptions.DEFAULT.withMaxIntermediateBytes(256 << 20),
                         List.of("k"),
                         Map.of(0, SqlType.DATE)),
                 List.of(values),

@@ -54,7 +54,11 @@ class ReleasedMessagesTest {
                     line.add(
                             type.isRecord()
                                     ? member.name() + ":"
-                                            + name(type.getMethod(member.name()).getGenericReturnType())
+                                            + name(
+                                                    member.form() == null
+                                                            ? type.getMethod(member.name())
+                                                                    .getGenericReturnType()
+                                                            : member.form().type())
                                     : member.name());
                 }
             }

@@ -54,8 +54,7 @@ final class CopyTableCommand implements Callable<Integer> {
     @Option(
             names = "--settings",
             paramLabel = "keep|drop",
-            description =
-                    "Whether a new table gets the time to live and the capacity of its source. Default: drop in edition 3, else keep.")
+            description = "Whether a new table gets the time to live and the capacity of its source. Default: drop.")
     private TableCopy.@Nullable Settings settings;
 
     @Mixin

@@ -16,13 +16,11 @@ import io.partita.shell.transfer.ImportSummary;
 import io.partita.shell.transfer.Importer;
 import io.partita.shell.transfer.KeySample;
 import io.partita.shell.transfer.NewTable;
-import io.partita.shell.transfer.OtherTypes;
 import io.partita.shell.transfer.TableKey;
 import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,8 +149,7 @@ final class ImportCommand implements Callable<Integer> {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);
-                    RecordSource all =
-                            records(source, tableKey, given, address.settings().followsSampledForms());
+                    RecordSource all = records(source, tableKey, given);
                     KeySample records = new KeySample(all)) {
                 if (found.isEmpty() && key == null && all instanceof ModelFile model) {
                     newTable = new NewTable(
@@ -205,9 +202,8 @@ final class ImportCommand implements Callable<Integer> {
         return found.orElseGet(newTable::key);
     }
 
-    private RecordSource records(SourceFile source, TableKey tableKey, CsvOptions given, boolean followsSample)
-            throws IOException {
-        CsvOptions options = csvOptions(followsSample ? tableKey.allTypes() : tableKey.types(), tableKey.names());
+    private RecordSource records(SourceFile source, TableKey tableKey, CsvOptions given) throws IOException {
+        CsvOptions options = csvOptions(tableKey.allTypes(), tableKey.names());
         RecordSource records = Records.open(
                 source.content(),
                 file,
@@ -218,9 +214,7 @@ final class ImportCommand implements Callable<Integer> {
         if (records instanceof CsvRecords table) {
             table.requireColumns(tableKey.attributes());
             table.noteUnusedTypes(given.types().keySet());
-            Map<String, ColumnType> guessed = new HashMap<>(tableKey.sampled());
-            guessed.keySet().removeIf(name -> options.type(name) != ColumnType.AUTO);
-            return new OtherTypes(records, guessed);
+
         } else if (options.rawText()) {
             records.close();
             throw wrong("--raw-text is for CSV only; leave it out");

@@ -36,12 +36,7 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--account")),
             new Group(
                     "PostgreSQL's clients:",
-                    List.of(
-                            "--pg-port",
-                            "--edition",
-                            "--pg-property",
-                            "--pg-allow-loosening",
-                            "--pg-read-units-per-hour")),
+                    List.of("--pg-port", "--pg-property", "--pg-allow-loosening", "--pg-read-units-per-hour")),
             new Group(
                     "Authentication:",
                     List.of("--no-auth", "--credentials", "--key-file", "--credentials-lease", "--allow-origin")),

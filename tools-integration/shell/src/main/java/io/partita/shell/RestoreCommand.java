@@ -139,7 +139,7 @@ final class RestoreCommand implements Callable<Integer> {
         List<String> absent = new ArrayList<>(contents.missing());
         if (absent.remove(SystemTable.DATABASE_MARK)) {
             source.print(
-                    "The archive has only backups of single tables, without the edition of their database; ALTER DATABASE sets it.");
+                    "The archive has only backups of single tables, without the settings of their database; ALTER DATABASE sets them.");
         }
         String missing = String.join(", ", absent);
         if (!missing.isEmpty() && !skipsMissing) {

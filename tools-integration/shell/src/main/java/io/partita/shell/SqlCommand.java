@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  partita sql -P edition=3",
+            "  partita sql",
             "  partita sql ./data -f script.sql",
             "  partita sql ./data --format json -e \"SELECT * FROM orders LIMIT 5\"",
             "",

@@ -140,8 +140,6 @@ final class PageRoutes {
         return Map.of(
                 "isInTransaction",
                 own.isInTransaction(),
-                "edition",
-                own.getProperty(ConnectionProperty.EDITION),
                 "dialect",
                 own.getProperty(ConnectionProperty.DIALECT),
                 "nestsComments",

@@ -23,7 +23,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One statement while it is bound.
@@ -95,7 +94,7 @@ public record Binding(
         return new Binding(
                 view.query(),
                 catalog.within(view),
-                options.withDialect(view.dialect()).withEdition(view.edition()),
+                options.withDialect(view.dialect()).withDocumentRules(view.hasDocumentRules()),
                 new ParameterSlots(),
                 Literals.FIXED,
                 views.with(view.name()),
@@ -113,43 +112,17 @@ public record Binding(
         return options.has(meaning);
     }
 
-    /** Returns whether the statement has a meaning on which its result depends, and warns if only the next edition has it. */
-    public boolean hasOrWarns(Meaning meaning, String difference) {
-        if (options.precedes(meaning)) {
-            warnings.add(Warning.ofEdition(difference));
-        }
-        return has(meaning);
-    }
-
-    /**
-     * As {@link #hasOrWarns}, for a meaning of queries. A view keeps it, so the edition of its reader makes no difference.
-     *
-     * @param difference null if the statement is not known to have another result
-     */
-    public boolean dependsOn(Meaning meaning, @Nullable String difference) {
-        if (has(meaning) || options.precedes(meaning)) {
-            noteInView(meaning, has(meaning));
-        }
-        return (difference == null || !views.isEmpty()) ? has(meaning) : hasOrWarns(meaning, difference);
-    }
-
-    /** Whether SQL tables have a meaning. Ask only where it changes the result, because a view is then marked with its edition. */
+    /** Whether SQL tables have a meaning. Ask only where it changes the result, because an older view is then printed with a mark. */
     public boolean hasOnSqlTables(Meaning meaning) {
-        boolean holds = options.hasOnSqlTables(meaning);
-        if (!has(meaning)) {
-            noteInView(meaning, holds);
-        }
-        return holds;
+        return has(meaning) || (meaning.holdsOnSqlTables(options.dialect()) && !hasDocumentRules());
     }
 
-    private void noteInView(Meaning meaning, boolean holds) {
+    /** Whether SQL tables follow the rules of documents in this text. Ask only where it changes the result. */
+    public boolean hasDocumentRules() {
         if (!views.isEmpty()) {
-            views.ofEdition()
-                    .merge(
-                            views.names().get(views.names().size() - 1),
-                            holds ? meaning.firstEdition(options.dialect()) : 1,
-                            Math::max);
+            views.dependOnRules().add(views.names().get(views.names().size() - 1));
         }
+        return options.hasDocumentRules();
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
@@ -231,9 +204,14 @@ public record Binding(
         return in(options.withDialect(dialect));
     }
 
-    /** The same for a part of the text that has the meanings of another edition. */
-    public Binding inEdition(int edition) {
-        return in(options.withEdition(edition));
+    /** The same for a part of the text in which SQL tables have the rules of documents, or their own. */
+    public Binding withDocumentRules(boolean value) {
+        return in(options.withDocumentRules(value));
+    }
+
+    /** The same for an expression that a table stores. */
+    public Binding ofStoredText() {
+        return in(SessionOptions.Dialect.SQL).withDocumentRules(true);
     }
 
     /** The same for a part of the text whose names another catalog resolves. */

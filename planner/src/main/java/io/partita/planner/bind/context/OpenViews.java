@@ -5,7 +5,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables grows as the statement is bound; shared by all levels
  * @param derived the views that have turned out to be derived tables; shared, too
  * @param opened all views so far; shared, too
- * @param ofEdition the views whose query has another meaning in another edition, each with the first edition that gives it its own
+ * @param dependOnRules the views whose query means something else under the rules of documents; shared, too
  * @param traced receives the form of each expression of the outermost view; usually null
  * @param reads shared by all levels
  */
@@ -28,7 +27,7 @@ public record OpenViews(
         Set<String> tables,
         Set<String> derived,
         Set<String> opened,
-        Map<String, Integer> ofEdition,
+        Set<String> dependOnRules,
         @Nullable Map<Expression, ValueForm> traced,
         ViewReads reads) {
     /** The most views that read each other. */
@@ -36,12 +35,12 @@ public record OpenViews(
 
     public static OpenViews none() {
         return new OpenViews(
-                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), null, new ViewReads());
+                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), null, new ViewReads());
     }
 
     public static OpenViews tracing(Map<Expression, ValueForm> forms) {
         return new OpenViews(
-                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), forms, new ViewReads());
+                List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), forms, new ViewReads());
     }
 
     /**
@@ -64,7 +63,7 @@ public record OpenViews(
         }
         opened.add(name);
         return new OpenViews(
-                List.copyOf(longer), tables, derived, opened, ofEdition, names.isEmpty() ? traced : null, reads);
+                List.copyOf(longer), tables, derived, opened, dependOnRules, names.isEmpty() ? traced : null, reads);
     }
 
     public boolean isEmpty() {

@@ -21,22 +21,15 @@ public final class ViewReads {
     private final IdentityHashMap<TableReference, List<String>> exposed = new IdentityHashMap<>();
     private Predicate<Expression> combinesRows = expression -> true;
     private boolean isOfWrite;
-    private boolean refusesHidden;
 
     /**
      * Notes that the statement writes.
      *
-     * @param refuses whether the write fails at a member that the conditions of a view hide
      * @param isAggregate tests for the call of an aggregate or a window function
      */
-    public void beginWrite(boolean refuses, Predicate<Expression> isAggregate) {
+    public void beginWrite(Predicate<Expression> isAggregate) {
         combinesRows = isAggregate;
         isOfWrite = true;
-        refusesHidden = refuses;
-    }
-
-    public boolean refusesHidden() {
-        return refusesHidden;
     }
 
     public boolean isOfAbsence(TableReference reference) {

@@ -185,13 +185,8 @@ final class ColumnAlterations {
             return;
         }
         Slot slot = draft.existing(drop.column(), "; an attribute of the items goes with UPDATE .. REMOVE");
-        boolean keepsValues = isDeclaredAgain
-                && !(draft.isSqlTable()
-                        && draft.binding.hasOrWarns(
-                                Meaning.READDED_COLUMNS_ARE_NEW,
-                                "a column that is dropped and added forgets its values"));
-        if ((!draft.isSqlTable() || keepsValues)
-                && (keyAttribute(slot.name()).isPresent() || draft.key.contains(slot.name()))) {
+        boolean keepsValues = isDeclaredAgain && !draft.isSqlTable();
+        if (!draft.isSqlTable() && (keyAttribute(slot.name()).isPresent() || draft.key.contains(slot.name()))) {
             throw Refusal.invalid(
                     "column " + slot.name() + " is in a key of the table or of one of its indexes",
                     drop.column().position());
@@ -227,7 +222,7 @@ final class ColumnAlterations {
     private void noteLoss(Slot slot, boolean cascades) {
         if (slot.origin != null && cascades && draft.isSqlTable()) {
             draft.cascading.add(slot.origin);
-        } else if (slot.origin != null && draft.keepsDependencies()) {
+        } else if (slot.origin != null && draft.isSqlTable()) {
             draft.restricted.add(slot.origin);
         }
     }

@@ -25,6 +25,7 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.older.ViewMarks;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
@@ -85,19 +86,20 @@ final class ColumnBinder {
         return domain.byDefault() == null ? null : new ColumnDefault.Value(domain.byDefault());
     }
 
-    /** A dump marks the arrays of the dialect {@code postgresql} as it marks the queries of views. */
     private String text(TypeName type) {
         return type.element()
                 .filter(element -> TypeNames.find(element.name()) != null)
-                .map(element -> DeclaredType.array(
-                        KnownAttributeTypes.text(element),
-                        View.dialectAt(
-                                                binding.text(),
-                                                type.position().offset(),
-                                                binding.options().dialect())
-                                        .has(Meaning.TYPED_ARRAYS)
-                                || (isOfSqlTable.getAsBoolean() && binding.hasOnSqlTables(Meaning.TYPED_ARRAYS))))
+                .map(element -> DeclaredType.array(KnownAttributeTypes.text(element), convertsElements(type)))
                 .orElseGet(() -> KnownAttributeTypes.text(type));
+    }
+
+    /** SHOW CREATE TABLE and dumps mark arrays as they mark the queries of views. */
+    private boolean convertsElements(TypeName array) {
+        int offset = array.position().offset();
+        return !ViewMarks.hasDocumentRulesAt(binding.text(), offset)
+                && (View.dialectAt(binding.text(), offset, binding.options().dialect())
+                                .has(Meaning.TYPED_ARRAYS)
+                        || (isOfSqlTable.getAsBoolean() && binding.hasOnSqlTables(Meaning.TYPED_ARRAYS)));
     }
 
     /** A column of any type is stored with the type NULL. */

@@ -56,7 +56,7 @@ record ColumnSequences(TableDraft draft) {
                 if (isSerial(identity)) {
                     release(slot, identity);
                     slot.definition = slot.definition.withDefault(drawing(sequence));
-                } else if (owner == null && draft.keepsDependencies()) {
+                } else if (owner == null && draft.isSqlTable()) {
                     throw Refusal.invalid(
                             "the sequence " + sequence + " belongs to the identity column " + slot.name() + " of \""
                                     + draft.name + "\"; create another sequence",
@@ -72,12 +72,12 @@ record ColumnSequences(TableDraft draft) {
         }
     }
 
-    /** Edition 1 does not record whether an identity was declared as SERIAL. */
+    /** Every plain identity of a document table counts as SERIAL. */
     private boolean isSerial(ColumnDefault.Identity identity) {
         return !identity.always()
                 && !draft.options.containsKey(TableTraits.AUTO_INCREMENT_TAG)
                 && TableTraits.identityRange(draft.before.definition()) < 0
-                && (draft.options.containsKey(TableTraits.SERIAL_TAG) || !draft.keepsDependencies());
+                && (draft.options.containsKey(TableTraits.SERIAL_TAG) || !draft.isSqlTable());
     }
 
     /** Lets the columns that draw from a sequence, and the claim to it, follow its new name. */
@@ -147,9 +147,9 @@ record ColumnSequences(TableDraft draft) {
                         .orElse(true);
     }
 
-    /** Notes the sequences of a column that is dropped. Before edition 3, they stay with the table. */
+    /** Notes the sequences of a column that is dropped. Those of a document table stay with the table. */
     void orphan(Slot slot, boolean cascades) {
-        if (draft.keepsDependencies() && slot.origin != null) {
+        if (draft.isSqlTable() && slot.origin != null) {
             new TableSequences(draft.before)
                     .ownedBy(slot.origin).stream()
                             .filter(draft.sequences::contains)
@@ -168,13 +168,13 @@ record ColumnSequences(TableDraft draft) {
             }
             DependentDrops dependents = new DependentDrops(draft.binding, cascades, position);
             for (Slot slot : drawingFrom(sequence)) {
-                dependents.admit(sequence, draft.name, slot.name(), draft.keepsDependencies());
+                dependents.admit(sequence, draft.name, slot.name(), draft.isSqlTable());
             }
-            if (draft.keepsDependencies()) {
+            if (draft.isSqlTable()) {
                 forget(sequence);
             }
             draft.following.addAll(
-                    dependents.ofSequences(List.of(sequence), List.of(draft.before.name()), draft.keepsDependencies()));
+                    dependents.ofSequences(List.of(sequence), List.of(draft.before.name()), draft.isSqlTable()));
             draft.following.add(new Plan.DroppingSequence(sequence, true, true));
         });
     }

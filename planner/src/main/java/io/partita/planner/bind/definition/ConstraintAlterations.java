@@ -355,9 +355,7 @@ final class ConstraintAlterations {
             throw fixedKey(draft, drop.position());
         } else if (isKey) {
             setKey(List.of(), drop.cascades(), drop.position());
-            if (draft.binding.has(Meaning.KEPT_DEPENDENCIES)) {
-                (drop.cascades() ? draft.cascading : draft.restricted).add(Plan.LostColumns.PRIMARY_KEY);
-            }
+            (drop.cascades() ? draft.cascading : draft.restricted).add(Plan.LostColumns.PRIMARY_KEY);
         } else if (name != null) {
             remove(name, drop.cascades(), drop.position());
         } else if (!drop.ifExists()) {
@@ -371,14 +369,7 @@ final class ConstraintAlterations {
                 .anyMatch(each -> each instanceof TableConstraint.Unique unique
                         && unique.isIndex()
                         && unique.name().equals(name));
-        if (isIndex
-                && draft.isSqlTable()
-                && draft.binding.options().dialect().has(Meaning.POSTGRESQL_NAMES)
-                && !draft.names().areExact()) {
-            draft.binding
-                    .warnings()
-                    .add(Execution.Warning.beforeEdition3("DROP CONSTRAINT leaves the unique index " + name));
-        }
+
         return !isIndex || !draft.names().areExact();
     }
 
@@ -485,7 +476,7 @@ final class ConstraintAlterations {
         draft.checked.add(name);
     }
 
-    /** Before edition 3, RENAME CONSTRAINT also takes an index. */
+    /** In the dialect sql, RENAME CONSTRAINT also takes an index. */
     void requireConstraint(Identifier written) {
         String name = draft.names().areExact() ? findAsListed(written) : null;
         if (draft.names().areExact() && (name == null || !countsAsConstraint(name))) {

@@ -17,6 +17,7 @@ import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +65,7 @@ final class CopyDeclaration {
         SqlTable source = source();
         List<Integer> key = source == null ? List.of() : key(source, columns);
         if (!key.isEmpty()
-                && (binding.hasOrWarns(Meaning.COPIES_WITHOUT_KEYS, "CREATE TABLE … AS copies no key")
+                && (binding.has(Meaning.COPIES_WITHOUT_KEYS)
                         || (source.isSqlTable() && binding.hasOnSqlTables(Meaning.COPIES_WITHOUT_KEYS)))) {
             key = List.of();
         }
@@ -108,13 +110,17 @@ final class CopyDeclaration {
                 primary,
                 List.of(),
                 List.of(),
-                statement.options(),
+                isDocument
+                                || source == null
+                                || source.isSqlTable()
+                                || query.query().star() == null
+                        ? statement.options()
+                        : open(statement.options(), position),
                 position);
         return new BoundStatement.Inserting(
                 query,
                 rows -> new TableDeclaration(create, binding)
                         .bind(
-                                false,
                                 statement.withData()
                                         ? new Plan.Filling(
                                                 ((Plan.Reading) rows).revealed(),
@@ -194,5 +200,19 @@ final class CopyDeclaration {
         return column.form().equals(ValueForm.SMALLINT)
                 ? "SMALLINT"
                 : column.inItsForm().certainType().sqlName();
+    }
+
+    /** A SQL table that takes whole documents declares none of their further attributes. */
+    private static List<Statement.Option> open(List<Statement.Option> options, Position position) {
+        Statement.Option open = new Statement.Option(
+                new Identifier("columns", false, position),
+                new Expression.StringLiteral(TableTraits.OPEN, position),
+                position);
+        return options.stream()
+                        .anyMatch(option -> option.name()
+                                .text()
+                                .equalsIgnoreCase(open.name().text()))
+                ? options
+                : Stream.concat(options.stream(), Stream.of(open)).toList();
     }
 }

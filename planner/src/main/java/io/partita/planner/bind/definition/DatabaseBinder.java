@@ -8,14 +8,15 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.RemovedSettings;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionZones;
 import io.partita.planner.model.session.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Binds CREATE DATABASE and ALTER DATABASE. */
@@ -49,42 +50,46 @@ final class DatabaseBinder {
     }
 
     static Plan alter(Statement.AlterDatabase alter, Binding binding) {
+        alter.setting().map(Statement.SettingValue::name).ifPresent(RemovedSettings::refuse);
+        Optional<Statement.SettingValue> edition =
+                alter.setting().filter(setting -> isCalled(setting.name(), "edition"));
+        edition.flatMap(Statement.SettingValue::value).ifPresent(RemovedSettings::requireEdition);
         List<String> names = alter.setting()
-                .map(setting -> List.of(property(setting.name(), alter)))
+                .map(setting -> edition.isPresent() ? List.<String>of() : List.of(property(setting.name(), alter)))
                 .orElse(DatabaseSettings.NAMES);
         return new Plan.AlteringDatabase(
                 alter.database().orElseGet(() -> binding.catalog().databases().current()),
                 alter.database().isEmpty(),
                 names,
                 alter.setting()
+                        .filter(setting -> edition.isEmpty())
                         .flatMap(Statement.SettingValue::value)
                         .map(value -> checked(names.get(0), value, binding))
                         .orElse(null));
     }
 
-    private static String property(String setting, Statement.AlterDatabase alter) {
+    private static boolean isCalled(String setting, String name) {
         String plain = setting.replace("_", "");
+        return plain.equalsIgnoreCase(name) || plain.equalsIgnoreCase(Setting.PROPERTY + name);
+    }
+
+    private static String property(String setting, Statement.AlterDatabase alter) {
         return DatabaseSettings.NAMES.stream()
-                .filter(name -> plain.equalsIgnoreCase(name) || plain.equalsIgnoreCase(Setting.PROPERTY + name))
+                .filter(name -> isCalled(setting, name))
                 .findFirst()
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.NOT_SUPPORTED,
-                        "a database stores only edition, dialect and timezone; give " + setting + " to each connection",
+                        "a database stores only dialect and timezone; give " + setting + " to each connection",
                         alter.position()));
     }
 
     private static String checked(String property, String value, Binding binding) {
         if (property.equals(DatabaseSettings.TIME_ZONE)) {
-            return SessionZones.read(value, binding.options(), binding.warnings()::add)
-                    .getId();
+            return SessionZones.read(value, binding.options()).getId();
         }
-        List<String> choices = property.equals(DatabaseSettings.EDITION)
-                ? IntStream.rangeClosed(1, DatabaseSettings.NEWEST_EDITION)
-                        .mapToObj(String::valueOf)
-                        .toList()
-                : Stream.of(SessionOptions.Dialect.values())
-                        .map(dialect -> dialect.name().toLowerCase(Locale.ROOT))
-                        .toList();
+        List<String> choices = Stream.of(SessionOptions.Dialect.values())
+                .map(dialect -> dialect.name().toLowerCase(Locale.ROOT))
+                .toList();
         return choices.stream()
                 .filter(value.strip()::equalsIgnoreCase)
                 .findFirst()

@@ -98,7 +98,7 @@ public final class DefinedNames {
         return null;
     }
 
-    /** The table that a definition changes or refers to. Older editions find it in any case. */
+    /** The table that a definition changes or refers to. The dialect sql finds it in any case. */
     SqlTable table(Identifier name) {
         SqlTable table = catalog.table(name);
         Named meant = needsQuotes(name, table) ? target(name.folded(), false) : table;

@@ -72,7 +72,7 @@ public final class DefinitionBinder {
     public @Nullable Plan bind(Statement statement) {
         if (statement instanceof Statement.CreateTable create) {
             return isFree(create.table(), create.ifNotExists())
-                    ? new TableDeclaration(create, binding).bind(true, null)
+                    ? new TableDeclaration(create, binding).bind(null)
                     : new Plan.Unchanged();
         } else if (statement instanceof Statement.DropTable drop) {
             return drop(drop);
@@ -85,8 +85,7 @@ public final class DefinitionBinder {
         } else if (statement instanceof Statement.Analyze analyze) {
             return new Plan.Analyzing(analyze.tables());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
-            if (!binding.has(Meaning.QUIET_DEFINITIONS)
-                    || !ALREADY_TRUE.matcher(foreign.text()).lookingAt()) {
+            if (!ALREADY_TRUE.matcher(foreign.text()).lookingAt()) {
                 foreign.reason()
                         .ifPresentOrElse(
                                 reason -> binding.warnWithoutEffect(foreign.text(), reason),
@@ -299,7 +298,6 @@ public final class DefinitionBinder {
                     drop.dependents() == Statement.Dependents.IGNORE
                                     && target instanceof SqlTable table
                                     && table.isSqlTable()
-                                    && binding.has(Meaning.KEPT_DEPENDENCIES)
                             ? Statement.Dependents.RESTRICT
                             : drop.dependents(),
                     followers));
@@ -376,7 +374,7 @@ public final class DefinitionBinder {
                 : inPasses(table, alter);
     }
 
-    /** Older editions and the dialect sql also take clauses that make sense only in their written order. */
+    /** The dialect sql and document tables also take clauses that make sense only in their written order. */
     private Plan inPasses(SqlTable table, Statement.AlterTable alter) {
         List<Alteration> ordered = ClausePasses.ordered(alter.alterations());
         Set<Warning> earlier = Set.copyOf(binding.warnings());

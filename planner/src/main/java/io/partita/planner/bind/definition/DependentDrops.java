@@ -11,7 +11,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Plans what goes with a view, a type or a sequence that is dropped, or refuses the statement. Editions before 3 leave the dependents
- * behind, so each method is told whether the object keeps them.
+ * Plans what goes with a view, a type or a sequence that is dropped, or refuses the statement. An object of a document table leaves its
+ * dependents behind, so each method is told whether the object keeps them.
  *
  * @param cascades whether the statement says CASCADE
  */
@@ -53,7 +52,7 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
                         .flatMap(table -> new TableSequences(table).owned().stream())
                         .toList(),
                 tables.stream().map(SqlTable::name).toList(),
-                binding.has(Meaning.KEPT_DEPENDENCIES) && tables.stream().allMatch(SqlTable::isSqlTable));
+                tables.stream().allMatch(SqlTable::isSqlTable));
     }
 
     /** The steps before sequences are dropped with their owners. Elsewhere than on Partita's engine, finding their users would describe every table. */
@@ -89,7 +88,10 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
     void admit(String sequence, String table, String column, boolean isKept) {
         String use = "column " + column + " of \"" + table + "\" takes its numbers from the sequence " + sequence;
         if (!isKept) {
-            binding.warnings().add(Warning.beforeEdition3("it is refused, because " + use));
+            binding.warnings()
+                    .add(new Warning(
+                            Warning.VIEW_AFFECTED,
+                            use + ", so an INSERT that needs that default fails; change the default"));
         } else if (!cascades) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,

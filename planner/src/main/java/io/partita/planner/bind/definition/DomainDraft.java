@@ -54,12 +54,17 @@ final class DomainDraft {
         for (int number = 1; checks.containsKey(free); number++) {
             free = name + "_check" + number;
         }
+
+        put(
+                clause.name().orElse(new Identifier(free, true, clause.position())),
+                table().text(((ConstraintClause.Check) clause.rule()).condition(), true, false));
+    }
+
+    TableDraft table() {
         TableDraft table = new TableDraft(binding, name);
         table.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
         table.columns.add(new TableDraft.Slot(column, null));
-        put(
-                clause.name().orElse(new Identifier(free, true, clause.position())),
-                table.text(((ConstraintClause.Check) clause.rule()).condition(), true, false));
+        return table;
     }
 
     void change(Alteration change) {

@@ -4,13 +4,11 @@ import com.google.common.collect.Maps;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
-import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.session.Meaning;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the {@link CatalogNotes} of a draft. A client that cannot store rules goes without them. */
 final class DraftNotes {
-    /** The manual of edition 1 names another type for every other alias. */
-    private static final Set<String> IN_EVERY_EDITION = Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT");
+    /** The types for which TEXT stands in, without their rules. */
+    private static final Set<String> STORED_AS_TEXT = Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT");
 
     private final TableDraft draft;
     private final Map<String, List<String>> orders;
@@ -49,23 +47,15 @@ final class DraftNotes {
         return owners;
     }
 
-    private boolean keepsAll() {
-        return draft.binding.has(Meaning.DECLARATIONS_AS_WRITTEN);
-    }
-
-    /** The name for which a type, or that of its elements, stands in; null if there is none that the edition records. */
-    static @Nullable String alias(TypeName type, Binding binding) {
-        return type.element()
-                .orElse(type)
-                .alias()
-                .filter(name -> binding.has(Meaning.DECLARATIONS_AS_WRITTEN) || IN_EVERY_EDITION.contains(name))
-                .orElse(null);
+    /** The name for which a type, or that of its elements, stands in; null if there is none. */
+    static @Nullable String alias(TypeName type) {
+        return type.element().orElse(type).alias().orElse(null);
     }
 
     /** Notes the type of a column, after its identity was added. */
     void type(TableDraft.Slot slot, TypeName type) {
         TypeName single = type.element().orElse(type);
-        String alias = alias(type, draft.binding);
+        String alias = alias(type);
         slot.alias = null;
         if (alias == null) {
             return;
@@ -74,7 +64,7 @@ final class DraftNotes {
         } else if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
             draft.options.put(TableTraits.SERIAL_TAG, "true");
         }
-        if (IN_EVERY_EDITION.contains(alias) && single.name().equals("TEXT")) {
+        if (STORED_AS_TEXT.contains(alias) && single.name().equals("TEXT")) {
             ResolvedType.warnOfText(alias, draft.binding);
         }
     }
@@ -96,16 +86,14 @@ final class DraftNotes {
                 && draft.keepsRules()) {
             included.put(stored, columns);
         }
-        if (keepsAll()
-                && index.columns().stream().anyMatch(column -> column.order().isPresent())
-                && draft.keepsRules()) {
+        if (index.columns().stream().anyMatch(column -> column.order().isPresent()) && draft.keepsRules()) {
             orders.put(
                     stored,
                     index.columns().stream()
                             .map(column -> column.order().orElse(""))
                             .toList());
         }
-        if (keepsAll() && draft.idleIndexes.containsKey(name)) {
+        if (draft.idleIndexes.containsKey(name)) {
             methods.put(stored, index.method().map(Enum::name).orElse("BTREE"));
         }
     }

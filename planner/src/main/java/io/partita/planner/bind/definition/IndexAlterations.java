@@ -117,7 +117,7 @@ final class IndexAlterations {
         return name;
     }
 
-    /** In edition 3, an index of a closed table names only its columns, and attributes whose type it declares. */
+    /** An index of a closed table names only its columns, and attributes whose type it declares. */
     private void requireDeclared(IndexDeclaration index) {
         if (draft.isSqlTable()
                 && draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)

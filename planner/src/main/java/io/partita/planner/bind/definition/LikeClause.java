@@ -15,7 +15,6 @@ import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Optional;
 
@@ -95,17 +94,13 @@ final class LikeClause {
         }
     }
 
-    /** PostgreSQL's SERIAL is a default, so its copy draws from the same sequence. In older editions, the copy counts from 1 again. */
+    /** PostgreSQL's SERIAL is a default, so its copy draws from the same sequence. In a document table, the copy counts from 1 again. */
     private boolean sharesSequence() {
         boolean isSerial = source.options.containsKey(TableTraits.SERIAL_TAG)
                 && TableTraits.identityRange(source.before.definition()) < 0
                 && (StoredNames.isTemporary(draft.name) || !StoredNames.isTemporary(source.name));
-        if (isSerial && includes(LikePart.DEFAULTS) && !draft.keepsDependencies()) {
-            draft.binding
-                    .warnings()
-                    .add(Execution.Warning.beforeEdition3("the copy of a SERIAL column draws from the same sequence"));
-        }
-        return isSerial && draft.keepsDependencies();
+
+        return isSerial && draft.isSqlTable();
     }
 
     /** The primary key, if it is copied. */

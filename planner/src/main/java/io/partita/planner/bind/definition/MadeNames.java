@@ -64,7 +64,7 @@ final class MadeNames {
                 index.projection().map(Statement.ProjectionClause::included).orElse(List.of()));
     }
 
-    /** PostgreSQL names an expression as it would in a result, and older editions by its columns. */
+    /** PostgreSQL names an expression as it would in a result, and the dialect sql by its columns. */
     String ofIndex(List<Expression> parts, List<Identifier> included) {
         Set<String> words = new LinkedHashSet<>();
         if (areExact()) {

@@ -57,7 +57,7 @@ final class SequenceBinder {
         return statement instanceof Statement.ShowSequences ? new Plan.Showing(Plan.Subject.SEQUENCES, null) : null;
     }
 
-    /** Plans a change of a sequence under its stored name, unless it has another case and the edition minds that. */
+    /** Plans a change of a sequence under its stored name, unless it has another case and the dialect minds that. */
     private Plan ifExists(Identifier written, boolean ifExists, Function<String, Plan> plan) {
         String name = catalog.sequenceMeant(checked(written));
         Sequence other = inOtherCase(name, written);
@@ -105,7 +105,6 @@ final class SequenceBinder {
         return create.ifNotExists()
                         && !create.numbering().owner().isEmpty()
                         && catalog.sequences().find(name) != null
-                        && binding.has(Meaning.KEPT_DEPENDENCIES)
                 ? plan
                 : owned(plan, name, create.numbering());
     }
@@ -177,16 +176,12 @@ final class SequenceBinder {
                         drop.sequence().position());
             });
         }
-        boolean isKept = binding.has(Meaning.KEPT_DEPENDENCIES);
+
         List<Plan.Defining> plans = new ArrayList<>(new DependentDrops(binding, drop.cascades(), drop.position())
-                .ofViews(SchemaObject.sequence(name), List.of(), isKept));
-        // An older edition needs no right on a table that only owns the sequence.
-        List<SqlTable> changed = tables.stream()
-                .filter(table ->
-                        isKept || !new TableSequences(table).drawing(name).isEmpty())
-                .toList();
-        plans.addAll(change(changed, columns -> columns.forget(name), drop.position()));
-        plans.add(new Plan.DroppingSequence(name, drop.ifExists(), !changed.isEmpty()));
+                .ofViews(SchemaObject.sequence(name), List.of(), true));
+
+        plans.addAll(change(tables, columns -> columns.forget(name), drop.position()));
+        plans.add(new Plan.DroppingSequence(name, drop.ifExists(), !tables.isEmpty()));
         return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
     }
 

@@ -2,7 +2,6 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.gate.GatedTables;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -27,7 +26,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +75,11 @@ final class TableDeclaration {
         likes.forEach(like -> like.key().ifPresent(clauses::add));
     }
 
-    /** @param impliesKey whether a table that declares no key may get one */
-    Plan.Defining bind(boolean impliesKey, Plan.@Nullable Filling filling) {
+    Plan.Defining bind(Plan.@Nullable Filling filling) {
         options();
         declareColumns();
         statement.following().forEach(option -> take(option, draft, columns));
-        key(impliesKey && keyless.isEmpty());
+        key();
         keyless.ifPresent(this::checkKeyless);
         OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
         likes.forEach(LikeClause::copyRules);
@@ -209,7 +204,7 @@ final class TableDeclaration {
         }
     }
 
-    private void key(boolean mayBeImplied) {
+    private void key() {
         ColumnDeclaration partition = only(KeyRole.PARTITION_KEY);
         ColumnDeclaration primary = only(KeyRole.PRIMARY_KEY);
         ColumnDeclaration sort = only(KeyRole.SORT_KEY);
@@ -244,8 +239,6 @@ final class TableDeclaration {
             draft.hasUnnamedKey = true;
         } else if (sort != null) {
             throw withoutKey();
-        } else if (mayBeImplied && !draft.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {
-            implyKey();
         }
     }
 
@@ -255,43 +248,6 @@ final class TableDeclaration {
             KeyAttributes.of(slot.name(), slot.definition.type(), column.type().position());
         }
         return slot.name();
-    }
-
-    /** The columns that are most likely to tell the rows apart. Where no rules can be stored, any column has to do. */
-    private void implyKey() {
-        Stream<List<Slot>> uniques = clauses.stream()
-                .filter(ConstraintClause::isEnforced)
-                .map(ConstraintClause::rule)
-                .flatMap(rule -> rule instanceof ConstraintClause.Unique unique
-                                && unique.columns().size() <= 2
-                        ? Stream.of(
-                                unique.columns().stream().map(draft::existing).toList())
-                        : Stream.empty());
-        List<Slot> implied = Stream.of(
-                        uniques,
-                        columnsThat(slot -> slot.definition.byDefault() instanceof ColumnDefault.Identity),
-                        columnsThat(slot -> slot.name().equalsIgnoreCase("id")))
-                .flatMap(Function.identity())
-                .filter(key -> key.stream().allMatch(slot -> slot.isPlain() && slot.generated == null))
-                .findFirst()
-                .orElseGet(() -> draft.keepsRules()
-                        ? List.of()
-                        : columnsThat(Slot::isPlain).findFirst().orElseThrow(this::withoutKey));
-        draft.key = implied.stream().map(Slot::name).toList();
-        if (!implied.isEmpty()) {
-            draft.options.put(TableTraits.IMPLIED_KEY_TAG, "true");
-            draft.binding
-                    .warnings()
-                    .add(new Warning(
-                            Warning.IMPLIED_KEY,
-                            "the table " + draft.name + " declares no key, so its key is ("
-                                    + String.join(", ", draft.key)
-                                    + "): unique and never NULL; declare a PRIMARY KEY to choose another"));
-        }
-    }
-
-    private Stream<List<Slot>> columnsThat(Predicate<Slot> test) {
-        return draft.columns.stream().filter(test).map(List::of);
     }
 
     private QueryException withoutKey() {

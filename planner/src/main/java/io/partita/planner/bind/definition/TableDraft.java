@@ -270,9 +270,7 @@ final class TableDraft {
 
     int mostIndexes() {
         Capabilities store = binding.catalog().capabilities();
-        return binding.has(Meaning.MANY_INDEXES)
-                        && store.hasGate()
-                        && !binding.options().transactions().hasAmazonLimits()
+        return store.hasGate() && !binding.options().transactions().hasAmazonLimits()
                 ? TableValidation.mostGlobalIndexes(options)
                 : TableValidation.MAX_GLOBAL_INDEXES;
     }
@@ -291,11 +289,6 @@ final class TableDraft {
 
     private List<String> columnNames() {
         return columns.stream().map(Slot::name).toList();
-    }
-
-    /** Whether a change must leave the views and defaults of others readable. */
-    boolean keepsDependencies() {
-        return isSqlTable() && binding.has(Meaning.KEPT_DEPENDENCIES);
     }
 
     Optional<Slot> slot(@Nullable String column) {
@@ -331,10 +324,10 @@ final class TableDraft {
                 name, hasJson ? known.stream().map(Column::withJsonType).toList() : known);
     }
 
-    /** A binder for expressions of the columns of this table. Those of a document table keep the meanings of edition 2. */
+    /** A binder for expressions of the columns of this table. Those of a document table have the rules of documents. */
     ExpressionBinder expressions(ColumnScope scope) {
-        boolean keepsMeanings = !isSqlTable() && binding.options().hasOnSqlTables(Meaning.MATCHED_TYPES);
-        return new ExpressionBinder((keepsMeanings ? binding.inEdition(2) : binding).fixed(), scope);
+
+        return new ExpressionBinder((isSqlTable() ? binding : binding.withDocumentRules(true)).fixed(), scope);
     }
 
     /**

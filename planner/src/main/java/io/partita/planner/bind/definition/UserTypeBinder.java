@@ -26,7 +26,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.TypeNames;
@@ -181,7 +180,7 @@ final class UserTypeBinder {
                         name,
                         column.typeName(),
                         DraftNotes.alias(
-                                ResolvedType.of(declared.type(), binding).builtIn(), binding),
+                                ResolvedType.of(declared.type(), binding).builtIn()),
                         declared.notNull(),
                         column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
                         Map.of()),
@@ -279,8 +278,7 @@ final class UserTypeBinder {
             table.dropColumn(slot, drop.position());
         });
         DependentDrops dependents = new DependentDrops(binding, drop.cascades(), drop.position());
-        dropped.forEach(type -> plans.addAll(
-                dependents.ofViews(SchemaObject.type(type.name()), List.of(), binding.has(Meaning.KEPT_DEPENDENCIES))));
+        dropped.forEach(type -> plans.addAll(dependents.ofViews(SchemaObject.type(type.name()), List.of(), true)));
         dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null, binding.text())));
         return plans.isEmpty() ? new Plan.Unchanged() : new Plan.InOrder(plans);
     }

@@ -3,7 +3,6 @@ package io.partita.planner.bind.definition;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.NameMatch;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -18,24 +17,15 @@ record WrittenNames(Binding binding, boolean isOfSql) {
         return isOfSql && binding.has(Meaning.EXACT_NAMES);
     }
 
-    /** The name as this edition reads it. */
+    /** The name as the dialect reads it. */
     Identifier read(Identifier written) {
         return areExact() ? new Identifier(written.folded().text(), true, written.position()) : written;
     }
 
-    /** The one among some names that is meant, or null. An older edition warns if PostgreSQL would not have found it. */
+    /** The one among some names that is meant, or null.  */
     @Nullable
     String find(Identifier written, Collection<String> names) {
-        String found = NameMatch.of(read(written), names).found();
-        if (found != null
-                && isOfSql
-                && binding.has(Meaning.POSTGRESQL_NAMES)
-                && !found.equals(written.folded().text())) {
-            binding.warnings()
-                    .add(Warning.beforeEdition3(written.text() + " in a definition does not mean \"" + found
-                            + "\", which has another case"));
-        }
-        return found;
+        return NameMatch.of(read(written), names).found();
     }
 
     /** Returns the end of a message that names one in another case, or an empty text. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** The label of a column without an alias. */
 public final class ColumnLabels {
-    private static final int LONGEST = 128;
 
     private ColumnLabels() {}
 
@@ -22,12 +21,6 @@ public final class ColumnLabels {
     /** The label of a column of VALUES, counted from 1. */
     public static String ofValues(int number, SessionOptions.Dialect dialect) {
         return (dialect.has(Meaning.POSTGRESQL_NAMES) ? "column" : "_") + number;
-    }
-
-    /** An expression that is no path is called by its text. */
-    public static String ofText(String written) {
-        String text = written.strip().replaceAll("\\s+", " ");
-        return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
     }
 
     /** {@code m.k[0]} is called {@code k[0]}. */

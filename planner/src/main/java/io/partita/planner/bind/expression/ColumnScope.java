@@ -39,7 +39,12 @@ public record ColumnScope(String tableName, List<Column> columns, Predicate<Stri
     public ExpressionBinder binder(String text, SqlCatalog catalog) {
         return new ExpressionBinder(
                 new Binding(
-                        RuleText.SELECT + text, catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED),
+                                RuleText.SELECT + text,
+                                catalog,
+                                SessionOptions.DEFAULT,
+                                new ParameterSlots(),
+                                Literals.FIXED)
+                        .ofStoredText(),
                 this);
     }
 

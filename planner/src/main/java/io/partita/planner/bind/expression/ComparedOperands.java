@@ -169,7 +169,7 @@ public final class ComparedOperands {
                 : expressions.numbers().compared(written, compared);
     }
 
-    /** Whether a name of the catalog is compared with a literal that PostgreSQL would cut. An older edition may have kept all of it. */
+    /** Whether a name of the catalog is compared with a literal that PostgreSQL would cut. The dialect sql may have kept all of it. */
     private boolean hasLongName(List<Scalar> operands) {
         return expressions.binding().has(Meaning.EXACT_NAMES)
                 && operands.stream().anyMatch(each -> types.forms().of(each).equals(ValueForm.NAME))

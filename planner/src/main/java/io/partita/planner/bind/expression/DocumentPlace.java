@@ -13,7 +13,6 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.nested.StarredMap;
 import io.partita.planner.model.nested.Wildcard;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -118,13 +117,9 @@ public record DocumentPlace(
         return shape;
     }
 
-    /** What the sample of the statement shows here. In edition 1, only a view takes a sample for a path into a declared column. */
+    /** What the sample of the statement shows here.  */
     public MemberNames knownShape(Binding binding) {
-        boolean isSampled = table == null
-                || (binding.options().dialect().isSql()
-                        && (table.column(path.attribute()).isEmpty()
-                                || !binding.views().isEmpty()
-                                || binding.has(Meaning.CHECKED_MEMBER_NAMES)));
+        boolean isSampled = table == null || binding.options().dialect().isSql();
         return isSampled ? shape(binding, false) : MemberNames.NONE;
     }
 

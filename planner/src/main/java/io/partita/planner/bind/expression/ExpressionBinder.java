@@ -829,7 +829,8 @@ public final class ExpressionBinder {
     /** An expression as it is written. */
     public String text(Expression expression) {
         Position position = expression.position();
-        return ColumnLabels.ofText(binding.text().substring(position.offset(), position.offset() + position.length()));
+        return ColumnDescription.labelOf(
+                binding.text().substring(position.offset(), position.offset() + position.length()));
     }
 
     /** Warns if an undeclared attribute is compared with a value of one type, and the sample shows it with another. */

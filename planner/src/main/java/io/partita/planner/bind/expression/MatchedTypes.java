@@ -2,7 +2,6 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
@@ -19,7 +18,6 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.Parameter;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -107,12 +105,11 @@ public record MatchedTypes(ExpressionBinder expressions) {
         TypeFamily own = family(value);
         if (needed == TypeFamily.NUMBER && own == TypeFamily.BOOLEAN) {
             refuse(written.position(), own, type);
-        } else if (needed == TypeFamily.BOOLEAN && own == TypeFamily.NUMBER) {
-            if (!holds()) {
-                warnOfNoConversion(written, own, type);
-            } else if (!expressions.binding().has(Meaning.STRICT_TYPES)) {
-                return Conversions.castOf(value, SqlType.BOOLEAN);
-            }
+        } else if (needed == TypeFamily.BOOLEAN
+                && own == TypeFamily.NUMBER
+                && holds()
+                && !expressions.binding().has(Meaning.STRICT_TYPES)) {
+            return Conversions.castOf(value, SqlType.BOOLEAN);
         }
         return convertedIfTyped(written, value, type);
     }
@@ -310,7 +307,14 @@ public record MatchedTypes(ExpressionBinder expressions) {
             }
             return value;
         } else if (Spread.isSpread(value)) {
-            return family(value) != type.family() && holds()
+            // An array of floats holds numbers already, and their comparison has to see its type.
+            boolean hasFloats = expressions
+                    .types()
+                    .forms()
+                    .of(Coercion.ELEMENTS.strip(value))
+                    .ofElement()
+                    .isFloating();
+            return (hasFloats ? TypeFamily.NUMBER : family(value)) != type.family() && holds()
                     ? new Scalar.Call(type.spreading(), List.of(value))
                     : value;
         }
@@ -332,9 +336,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
         if (mayChange && literals.passes(value, type::keeps)) {
             return value;
         } else if (!holds()) {
-            if (own == TypeFamily.BOOLEAN && type.family() == TypeFamily.NUMBER) {
-                warnOfNoConversion(written, own, type);
-            }
+
             return value;
         }
         try {
@@ -383,21 +385,11 @@ public record MatchedTypes(ExpressionBinder expressions) {
         }
     }
 
-    /** Does nothing in the older editions. */
+    /** Does nothing under the rules of documents. */
     private void refuse(Position position, TypeFamily own, RequiredType type) {
         if (holds()) {
             throw BindingRefusals.at(type.refusal(own), position);
         }
-    }
-
-    private void warnOfNoConversion(Expression written, TypeFamily own, RequiredType type) {
-        expressions
-                .binding()
-                .warnings()
-                .add(new Execution.Warning(
-                        Execution.Warning.OTHER_TYPE,
-                        type.need() + ", and " + StatementFormatter.format(written) + " is " + own.words()
-                                + ", which is not converted before edition 3; write a CAST"));
     }
 
     private boolean holds() {

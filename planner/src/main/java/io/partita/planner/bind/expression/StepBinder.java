@@ -191,7 +191,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             }
             throw new QueryException(
                     QueryErrorCode.SYNTAX,
-                    "only an array in edition 3 or in the dialect postgresql has slices; use ARRAY_SLICE, which counts from 1",
+                    "only an array of a SQL table or of the dialect postgresql has slices; use ARRAY_SLICE, which counts from 1",
                     call.name().position());
         }
         return operands.size() == 2 ? element(operands.get(0), operands.get(1)) : call("ARRAY_SLICE", operands);

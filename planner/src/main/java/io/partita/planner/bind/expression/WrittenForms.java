@@ -7,7 +7,6 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.form.ExampleForm;
 import io.partita.planner.model.form.ExampleForm.Effect;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,10 +67,9 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
         if (example == null || ExampleForm.isJson(example) == isTime) {
             return value;
         }
-        Effect effect = effect(attribute, isTime);
-        boolean isLeftToStoredValue =
-                replaces && isTime && (effect == Effect.WARNS || example.type() == AttributeType.N);
-        return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect).of(value);
+
+        boolean isLeftToStoredValue = replaces && isTime && example.type() == AttributeType.N;
+        return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect(attribute, isTime)).of(value);
     }
 
     private @Nullable AttributeValue sampled(String attribute) {
@@ -83,7 +81,7 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
         if (isTime && table.entity() != null && table.entity().inputs().contains(attribute)) {
             return Effect.EXACT;
         }
-        return binding.has(Meaning.SAMPLED_FORMS) || leavesOutNull() ? Effect.CONVERTS : Effect.WARNS;
+        return Effect.CONVERTS;
     }
 
     /** A key is declared as text or as a number, whatever it holds. */

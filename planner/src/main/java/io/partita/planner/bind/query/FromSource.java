@@ -380,22 +380,22 @@ abstract sealed class FromSource {
     /** A variable that ranges over values. Its first column is the value, and its second is the place or name that AT gives. */
     static final class OfValues extends OfColumns {
         private final DocumentPlace place;
-        private final boolean followsEdition;
+        private final boolean isOfSql;
 
-        /** @param followsEdition whether its star is one column in edition 1 */
+        /** @param isOfSql whether SQL has such a variable too, so that its star is one column in the dialect postgresql */
         OfValues(
                 Identifier name,
                 List<ColumnDescription> columns,
                 List<Integer> shown,
                 DocumentPlace place,
-                boolean followsEdition) {
+                boolean isOfSql) {
             super(name, columns, shown, null);
             this.place = place;
-            this.followsEdition = followsEdition;
+            this.isOfSql = isOfSql;
         }
 
-        boolean followsEdition() {
-            return followsEdition;
+        boolean isOfSql() {
+            return isOfSql;
         }
 
         @Override

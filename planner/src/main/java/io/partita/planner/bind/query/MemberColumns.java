@@ -57,12 +57,7 @@ record MemberColumns(RelationScope scope, ExpressionBinder expressions) {
                             .isPresent();
         }
         return source instanceof FromSource.OfValues values
-                && (!values.followsEdition()
-                        || binding.dependsOn(
-                                Meaning.PARTIQL_COLLECTIONS,
-                                values.place(0).knownShape(binding).names().isEmpty()
-                                        ? null
-                                        : "a star after an element gives its members"));
+                && (!values.isOfSql() || binding.has(Meaning.PARTIQL_COLLECTIONS));
     }
 
     /** A value of which no member is known stays one column. */

@@ -67,6 +67,7 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
                 .orElse(new Identifier(
                         unnested.ranging() == Relation.Ranging.UNNEST
                                         && expressions.binding().has(Meaning.EXACT_CATALOG)
+                                        && !expressions.binding().hasDocumentRules()
                                 ? "unnest"
                                 : lastName(unnested.source()),
                         false,
@@ -91,7 +92,7 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
                 columns,
                 at.isEmpty() ? List.of(0) : List.of(0, 1),
                 place(value, rule, shape),
-                followsEdition(unnested)));
+                isOfSql(unnested)));
         return () -> new BoundRelation.Unnested(
                 left.get(),
                 rule == null ? value : rule.of(value),
@@ -113,8 +114,8 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
                 : DocumentPlace.ofElements(value, scope);
     }
 
-    /** The other forms have PartiQL's meaning in every edition. */
-    private static boolean followsEdition(Relation.Unnested unnested) {
+    /** Whether SQL has this form too. The other forms have PartiQL's meaning in every dialect. */
+    private static boolean isOfSql(Relation.Unnested unnested) {
         return switch (unnested.ranging()) {
             case UNNEST -> true;
             case UNPIVOT -> false;
@@ -134,21 +135,12 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
                 || RangedValue.isCollection(expressions.types().of(value).stored())) {
             return null;
         }
-        if (!followsEdition(unnested) || binding.dependsOn(Meaning.PARTIQL_COLLECTIONS, null)) {
-            return RangedValue.ELEMENTS;
-        }
-        return binding.views().isEmpty() && binding.options().precedes(Meaning.PARTIQL_COLLECTIONS)
-                ? RangedValue.OF_FIRST_EDITION
-                : null;
+        return !isOfSql(unnested) || binding.has(Meaning.PARTIQL_COLLECTIONS) ? RangedValue.ELEMENTS : null;
     }
 
     private static String lastName(Expression source) {
         return source instanceof Expression.PathExpression path
-                ? path.steps().stream()
-                        .filter(Expression.NameStep.class::isInstance)
-                        .map(step -> ((Expression.NameStep) step).name())
-                        .reduce(path.root(), (before, last) -> last)
-                        .text()
+                ? path.lastName().text()
                 : RangedValue.UNNAMED;
     }
 }

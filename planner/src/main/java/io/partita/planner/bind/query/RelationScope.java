@@ -457,7 +457,7 @@ final class RelationScope implements Scope {
             return null;
         }
         OptionalInt column = source.known(first.name());
-        if (source instanceof FromSource.OfValues values && (column.isEmpty() || !values.followsEdition())) {
+        if (source instanceof FromSource.OfValues values && (column.isEmpty() || !values.isOfSql())) {
             checkMember(values.describe(0), path);
             return column(source, 0, path, 0);
         }

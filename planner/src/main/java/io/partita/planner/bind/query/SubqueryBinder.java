@@ -33,10 +33,7 @@ final class SubqueryBinder {
     }
 
     static boolean isCollection(Query query, Binding binding) {
-        return NestedBinder.selectsValues(query)
-                && binding.dependsOn(
-                        Meaning.PARTIQL_COLLECTIONS,
-                        "a subquery with SELECT VALUE is a list of its values; ARRAY(SELECT …) is one in both editions");
+        return NestedBinder.selectsValues(query) && binding.has(Meaning.PARTIQL_COLLECTIONS);
     }
 
     Scalar bind(Expression expression) {

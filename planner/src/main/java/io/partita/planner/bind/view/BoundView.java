@@ -62,16 +62,16 @@ public sealed interface BoundView {
         /**
          * The view as one reference reads it.
          *
-         * @param isOfAbsence whether a write depends on the rows that the read does not find, so that it trusts no rule
-         * @param refuses whether such a write fails at a member that the view hides
+         * @param isOfAbsence whether a write depends on the rows that the read does not find, so that it trusts no rule, and
+         *     fails at a member that the view hides
          */
-        OfItems asRead(boolean isOfAbsence, boolean refuses) {
+        OfItems asRead(boolean isOfAbsence) {
             StatedEquations stated = stated();
             EntityRules clause = query.hints().rules().trusted();
             return new OfItems(
                     name,
                     query.with(
-                            stated == null ? query.conjuncts() : stated.watched(name, isOfAbsence && refuses),
+                            stated == null ? query.conjuncts() : stated.watched(name, isOfAbsence),
                             isOfAbsence || clause == null ? null : clause.of(name, query.conjuncts())));
         }
 

@@ -123,7 +123,7 @@ public final class ViewBinder {
             }
             BoundView bound = binding.names()
                     .inView(inner.options(), () -> queries.bind(view.name(), query, rules, names(view), inner));
-            return bound instanceof BoundView.OfItems items ? items.asRead(isOfAbsence, reads.refusesHidden()) : bound;
+            return bound instanceof BoundView.OfItems items ? items.asRead(isOfAbsence) : bound;
         } catch (QueryException refused) {
             boolean isOfViews = refused.code() == QueryErrorCode.INVALID_DEFINITION;
             String message = String.valueOf(refused.getMessage());

@@ -29,7 +29,6 @@ import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
@@ -219,10 +218,7 @@ final class AssignmentBinder {
                     path,
                     byDefault == null ? new Expression.NullLiteral(clause.position()) : byDefault,
                     new ExpressionBinder(
-                            binding.fixed()
-                                    .in(SessionOptions.Dialect.SQL)
-                                    .on(binding.catalog().stored()),
-                            null));
+                            binding.fixed().ofStoredText().on(binding.catalog().stored()), null));
         }
         UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
         if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {

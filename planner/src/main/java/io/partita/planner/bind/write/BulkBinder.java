@@ -13,7 +13,6 @@ import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
-import io.partita.planner.model.session.Meaning;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +69,6 @@ public final class BulkBinder {
             return new Plan.BulkWriting(
                     writing,
                     bulk.isDryRun,
-                    binding.has(Meaning.WHOLE_BUDGETS),
                     binding.sideEffects().contains(SideEffect.MOVES_SEQUENCE) || drawsDefaults(writing.write()),
                     bulk.rate,
                     bulk.job,

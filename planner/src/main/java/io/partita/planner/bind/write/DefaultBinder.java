@@ -37,12 +37,8 @@ public final class DefaultBinder {
 
     public static Scalar bind(ColumnDefault.Value value, SqlCatalog catalog, SessionOptions options) {
         Binding own = new Binding(
-                RuleText.SELECT + value.expression(),
-                catalog.stored(),
-                options.withDialect(SessionOptions.Dialect.SQL),
-                new ParameterSlots(),
-                Literals.FIXED);
-        return bind(RuleText.parse(value.expression()), own);
+                RuleText.SELECT + value.expression(), catalog.stored(), options, new ParameterSlots(), Literals.FIXED);
+        return bind(RuleText.parse(value.expression()), own.ofStoredText());
     }
 
     /** A default that is a JSON string reaches its column as JSON text. */

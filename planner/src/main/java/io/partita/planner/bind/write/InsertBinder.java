@@ -185,7 +185,7 @@ public final class InsertBinder {
                 && put.target().uniques().isEmpty()) {
             binding.warnings()
                     .add(new Warning(
-                            Warning.IMPLIED_KEY,
+                            Warning.WITHOUT_KEY,
                             "table \"" + table.name()
                                     + "\" has no primary key by which to find an existing row, so every row is added;"
                                     + " declare one: ALTER TABLE " + DefinitionText.name(table.name())
@@ -218,14 +218,8 @@ public final class InsertBinder {
                 || entity == null
                 || (target.scope().view() == null && (entity.rules().stamps().isEmpty() || listed().isEmpty()))) {
             return conflict;
-        } else if (entity.rules().isClause() || binding.has(Meaning.GUARDED_ENTITIES)) {
-            return Conflict.UPDATE;
         }
-        binding.warnings()
-                .add(Warning.beforeEdition3(
-                        "a row that replaces one of the view " + entity.rules().view()
-                                + " keeps the attributes that the view does not show; here it erases them"));
-        return conflict;
+        return Conflict.UPDATE;
     }
 
     /** The columns of the table that the statement lists. */

@@ -75,7 +75,7 @@ public final class PatientStore extends ReadThroughStore {
 
     private <T> T read(Supplier<String> table, boolean isOfMany, Supplier<T> request) {
         if (CallLimit.current() instanceof Execution current) {
-            current.beforeRead();
+            current.meter().beforeRead();
         }
         return patiently(table, isOfMany, request);
     }

@@ -21,6 +21,7 @@ import io.partita.engine.api.table.VectorIndex;
 import io.partita.planner.execute.inspect.entity.EntityRows;
 import io.partita.planner.execute.query.ListedRows;
 import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -62,13 +63,14 @@ public final class ShownRows {
         this.catalog = catalog;
     }
 
-    public static RowCursor of(Plan.Showing plan, SqlCatalog catalog, ItemStore store, SessionOptions.Dialect dialect) {
+    public static RowCursor of(
+            Plan.Showing plan, SqlCatalog catalog, ItemStore store, StoredTexts texts, SessionOptions.Dialect dialect) {
         ShownRows shown = new ShownRows(catalog, store);
         String argument = plan.argument();
         return switch (plan.subject()) {
             case TABLES -> shown.tables(argument);
             case INDEXES -> shown.indexes(argument);
-            case CREATE_TABLE -> shown.definition(required(argument), dialect);
+            case CREATE_TABLE -> shown.definition(required(argument), texts, dialect);
             case SEQUENCES -> shown.sequences();
             case BACKUPS -> shown.backups(argument);
             case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
@@ -81,7 +83,7 @@ public final class ShownRows {
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);
             case VIEWS -> shown.views(argument);
-            case CREATE_VIEW -> shown.view(required(argument));
+            case CREATE_VIEW -> shown.view(required(argument), texts);
             case COLUMNS ->
                 shown.columns(catalog.samples()
                         .describe(catalog.fresh(catalog.table(required(argument))))
@@ -218,16 +220,18 @@ public final class ShownRows {
         return projection.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + included;
     }
 
-    private RowCursor definition(String name, SessionOptions.Dialect dialect) {
-        SqlTable table = catalog.table(name);
+    private RowCursor definition(String name, StoredTexts texts, SessionOptions.Dialect dialect) {
+        SqlTable table = catalog.fresh(catalog.table(name));
         RecoveryWindow window = window(table.name());
         add(
                 name,
                 DefinitionText.of(
-                        catalog.withCapacity(catalog.fresh(table).description().definition()),
+                        catalog.withCapacity(table.description().definition()),
                         timeToLive(table.name()),
                         window == null ? 0 : window.days(),
-                        dialect));
+                        dialect,
+                        texts.spelling(table, dialect),
+                        catalog.capabilities().hasGate()));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
     }
 
@@ -336,12 +340,12 @@ public final class ShownRows {
                 List.of(text("sequence_name"), number("start_value"), number("increment"), number("taken")), rows);
     }
 
-    private RowCursor view(String name) {
+    private RowCursor view(String name, StoredTexts texts) {
         View view = catalog.views().get(name);
         if (view == null || !catalog.shows(view)) {
             throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name + "\"");
         }
-        add(name, view.statement());
+        add(name, texts.statement(view));
         return new ListedRows(List.of(text("view_name"), text("statement")), rows);
     }
 

@@ -55,13 +55,13 @@ record DatabaseAlteration(Databases databases, Plan.AlteringDatabase plan, Execu
         if (!databases.settings().areKept()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
-                    "only Partita's engine of release 0.6.0 or later stores the settings of a database; name them in the URL of each connection");
+                    "only Partita's engine stores the settings of a database; name them in the URL of each connection");
         } else if (!isAdministrator()) {
             throw new StoreException(
                     ErrorCode.ACCESS_DENIED,
                     "ALTER DATABASE needs an administrator, who may read, write, create, alter and drop the table "
                             + Databases.markOf(plan.name())
-                            + "; a connection can choose its own edition, dialect and timeZone");
+                            + "; a connection can choose its own dialect and timeZone");
         }
         databases.alter(
                 plan.name(),

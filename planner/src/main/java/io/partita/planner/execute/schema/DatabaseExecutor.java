@@ -1,7 +1,6 @@
 package io.partita.planner.execute.schema;
 
 import io.partita.engine.api.CallerRights;
-import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.document.StoredMap;
@@ -17,13 +16,10 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.SessionOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 
 /** Executes CREATE DATABASE, ALTER DATABASE and DROP DATABASE. */
 public record DatabaseExecutor(Databases databases, Workers.Pause pause, Execution execution) {
@@ -36,25 +32,14 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
                 drop(drop);
             } else if (plan instanceof Plan.AlteringDatabase alter) {
                 new DatabaseAlteration(databases, alter, execution).execute();
-            } else if (!databases.create(plan.name(), inherited()) && !((Plan.CreatingDatabase) plan).ifNotExists()) {
+            } else if (!databases.create(plan.name(), databases.settings().values())
+                    && !((Plan.CreatingDatabase) plan).ifNotExists()) {
                 throw new QueryException(
                         QueryErrorCode.DUPLICATE_DATABASE, "database \"" + plan.name() + "\" already exists");
             }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
-    }
-
-    /** A connection that has chosen another edition than its database creates the new one as it would create a directory. */
-    private Map<String, String> inherited() {
-        DatabaseSettings stored = databases.settings();
-        SessionOptions options = execution.options();
-        return !stored.areKept()
-                        || String.valueOf(options.edition())
-                                .equals(stored.values().get(DatabaseSettings.EDITION))
-                ? stored.values()
-                : DatabaseSettings.ofNew(
-                        options.edition(), options.dialect().name().toLowerCase(Locale.ROOT));
     }
 
     private void drop(Plan.DroppingDatabase plan) {

@@ -21,7 +21,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,8 +158,7 @@ public final class DefinitionExecutor {
         String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
         try {
             List<Execution.Warning> ofViews = new ArrayList<>();
-            UnaryOperator<View> follow =
-                    texts.following(plan, !execution.options().has(Meaning.QUIET_DEFINITIONS), ofViews::add);
+            UnaryOperator<View> follow = texts.following(plan, ofViews::add);
             DependentViews dependent = new DependentViews(store, catalog, execution);
             views.change(
                     plan,

@@ -4,11 +4,10 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Execution.Warning;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Warns of the name of a table that this store has taken, and that Amazon DynamoDB would not. */
+/** Finds the name of a table that this store would take, and Amazon DynamoDB would not. */
 public final class ShortNames {
     private static final int SHORTEST = 3;
 
@@ -22,15 +21,6 @@ public final class ShortNames {
                     QueryErrorCode.INVALID_STATEMENT,
                     "the name " + names.get(0) + " is too short for limits=amazon; a table name there has at least "
                             + SHORTEST + " characters");
-        }
-    }
-
-    public static void warn(Plan.Defining plan, Execution execution) {
-        for (String name : tooShort(plan)) {
-            execution.warn(new Warning(
-                    Warning.SHORT_NAME,
-                    "the name " + name + " works here; Amazon DynamoDB and its SDKs want at least " + SHORTEST
-                            + " characters"));
         }
     }
 

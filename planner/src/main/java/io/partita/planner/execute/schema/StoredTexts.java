@@ -1,10 +1,12 @@
 package io.partita.planner.execute.schema;
 
+import io.partita.planner.model.catalog.RuleSpelling;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -13,10 +15,15 @@ public interface StoredTexts {
     /** Whether the query of a view uses a column of a table. A star does not count, because it follows the table. */
     boolean uses(View view, Plan.ChangingTable change, String column);
 
+    /** The statement that creates a view with its meaning, also if the view cannot be read any more. */
+    String statement(View view);
+
+    /** Spells the stored expressions of a table for a statement in a dialect. */
+    RuleSpelling spelling(SqlTable table, SessionOptions.Dialect dialect);
+
     /** The defaults of a table, for ON DELETE SET DEFAULT. */
     RowDefaults defaultsOf(SqlTable table);
 
     /** Gives each view as it must be after a change of a table, and reports what the user should know of that. */
-    UnaryOperator<View> following(
-            Plan.ChangingTable change, boolean reportsRenaming, Consumer<Execution.Warning> warnings);
+    UnaryOperator<View> following(Plan.ChangingTable change, Consumer<Execution.Warning> warnings);
 }

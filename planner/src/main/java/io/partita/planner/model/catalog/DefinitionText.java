@@ -18,6 +18,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
@@ -40,6 +41,8 @@ public final class DefinitionText {
     private final TimeToLive timeToLive;
     private final int recoveryDays;
     private final SessionOptions.Dialect dialect;
+    private final RuleSpelling spelling;
+    private final boolean hasGate;
     private final TableRules rules;
     private final Map<String, Column> columns;
 
@@ -51,7 +54,11 @@ public final class DefinitionText {
             TimeToLive timeToLive,
             int recoveryDays,
             SessionOptions.Dialect dialect,
+            RuleSpelling spelling,
+            boolean hasGate,
             @Nullable String identityOptions) {
+        this.spelling = spelling;
+        this.hasGate = hasGate;
         this.identityOptions = identityOptions;
         this.dialect = dialect;
         this.recoveryDays = recoveryDays;
@@ -63,33 +70,52 @@ public final class DefinitionText {
 
     /** A CREATE TABLE statement, and those for the indexes that it cannot declare, without a last semicolon. */
     public static String of(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
-        return of(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL);
+        return of(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, RuleSpelling.AS_STORED, false);
     }
 
-    /** The same with the quotes that a dialect needs to keep the case of the names. */
+    /**
+     * The same as a statement in a dialect needs it to mean this table.
+     *
+     * @param hasGate whether a new SQL table of the store keeps its constraints against every writer
+     */
     public static String of(
-            TableDefinition table, TimeToLive timeToLive, int recoveryDays, SessionOptions.Dialect dialect) {
-        return new DefinitionText(table, timeToLive, recoveryDays, dialect, null).statement();
+            TableDefinition table,
+            TimeToLive timeToLive,
+            int recoveryDays,
+            SessionOptions.Dialect dialect,
+            RuleSpelling spelling,
+            boolean hasGate) {
+        return new DefinitionText(table, timeToLive, recoveryDays, dialect, spelling, hasGate, null).statement();
     }
 
     /** The text for a dump, which leaves nothing to a guess. Its statement lacks the constraints that follow the rows. */
     public static DefinitionText forDump(
-            TableDefinition table, TimeToLive timeToLive, int recoveryDays, String identityOptions) {
-        return new DefinitionText(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, identityOptions);
+            TableDefinition table,
+            TimeToLive timeToLive,
+            int recoveryDays,
+            RuleSpelling spelling,
+            String identityOptions) {
+        return new DefinitionText(
+                table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, spelling, true, identityOptions);
     }
 
     private boolean isForDump() {
         return identityOptions != null;
     }
 
-    /** Adds to the shown text of a type what an array needs to be recreated in the dialect {@code sql}. */
-    public static String exactType(DeclaredType type, String shown) {
-        if (shown.endsWith("[]")) {
-            return type.isTypedArray() ? View.POSTGRESQL + shown : shown;
+    /**
+     * Adds to the shown text of a type what an array needs to be recreated.
+     *
+     * @param typesArrays whether an array without a mark would convert its elements
+     */
+    public static String exactType(DeclaredType type, String shown, boolean typesArrays) {
+        if (type.element() == null || !(shown.endsWith("[]") || shown.equals(type.shown()))) {
+            return shown;
         }
-        return type.element() != null && shown.equals(type.shown())
-                ? type.element().text() + "[]"
-                : shown;
+        String array = shown.endsWith("[]") ? shown : type.element().text() + "[]";
+        return type.isTypedArray() == typesArrays
+                ? array
+                : (typesArrays ? RuleText.DOCUMENT_RULES_MARK : RuleText.POSTGRESQL_MARK) + array;
     }
 
     /** The value of the option {@code stream}. */
@@ -244,7 +270,7 @@ public final class DefinitionText {
         } else {
             rule = constraint instanceof TableConstraint.Unique unique
                     ? "UNIQUE" + nulls(unique) + " (" + String.join(", ", unique.parts()) + ")"
-                    : "CHECK (" + ((TableConstraint.Check) constraint).condition() + ")";
+                    : "CHECK (" + spelling.ofRow().apply(((TableConstraint.Check) constraint).condition()) + ")";
         }
         return "CONSTRAINT " + spelt(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
     }
@@ -266,7 +292,9 @@ public final class DefinitionText {
                         .partList(
                                 index.name(),
                                 TableKeys.parts(index.key().attributes(), rules.packed()).stream()
-                                        .map(part -> RuleText.column(part) == null ? "(" + part + ")" : part)
+                                        .map(part -> RuleText.column(part) == null
+                                                ? "(" + spelling.ofRow().apply(part) + ")"
+                                                : part)
                                         .toList())
                 + (index.projection().equals(IndexProjection.ALL)
                         ? included(index)
@@ -275,7 +303,7 @@ public final class DefinitionText {
                         .map(DefinitionText::nulls)
                         .orElse("")
                 + with(options(index))
-                + (condition == null ? "" : " WHERE " + condition);
+                + (condition == null ? "" : " WHERE " + spelling.ofRow().apply(condition));
     }
 
     private String included(IndexDefinition index) {
@@ -304,9 +332,14 @@ public final class DefinitionText {
         }
         if (TableTraits.isClosed(table)) {
             options.put("columns", TableTraits.CLOSED);
+        } else if (TableTraits.isSqlTable(table)) {
+            options.put("columns", TableTraits.OPEN);
         }
-        if (GatedTables.isStrict(table)) {
+        // A dump leaves out the default of a SQL table, so that it also loads at Amazon.
+        if (GatedTables.isStrict(table) && !(isForDump() && TableTraits.isSqlTable(table))) {
             options.put("constraints", GatedTables.ALWAYS);
+        } else if (!GatedTables.isStrict(table) && hasGate && TableTraits.isSqlTable(table)) {
+            options.put("constraints", "sql");
         }
         if (!TableTraits.indexesUniques(table.tags())) {
             options.put(TableTraits.UNIQUE_INDEXES_OPTION, "false");
@@ -396,8 +429,14 @@ public final class DefinitionText {
     private String type(ColumnDefinition column) {
         DeclaredType declared = DeclaredType.of(column);
         Column known = columns.get(column.name());
-        return (isForDump() ? exactType(declared, typeText(known)) : typeText(known))
-                + (known.generated() == null ? "" : " GENERATED ALWAYS AS (" + known.generated() + ") STORED")
+        boolean typesArrays = TableTraits.isSqlTable(table) || dialect.has(Meaning.TYPED_ARRAYS);
+        // Without its element, an array of a document table shows as the LIST that it is.
+        return (isForDump() || typesArrays || declared.isTypedArray()
+                        ? exactType(declared, typeText(known), typesArrays)
+                        : typeText(known))
+                + (known.generated() == null
+                        ? ""
+                        : " GENERATED ALWAYS AS (" + spelling.ofRow().apply(known.generated()) + ") STORED")
                 + (declared.isRequired() ? " NOT NULL" : "")
                 + byDefault(column)
                 + (rules.stamped().contains(column.name()) ? " ON UPDATE CURRENT_TIMESTAMP" : "");
@@ -417,7 +456,9 @@ public final class DefinitionText {
     }
 
     private String byDefault(ColumnDefinition column) {
-        ColumnDefault byDefault = column.byDefault();
+        ColumnDefault byDefault = column.byDefault() instanceof ColumnDefault.Value value
+                ? new ColumnDefault.Value(spelling.ofDefault().apply(value.expression()))
+                : column.byDefault();
         return byDefault == null
                 ? ""
                 : byDefault instanceof ColumnDefault.Identity

@@ -227,7 +227,7 @@ public final class Sequences {
         }
     }
 
-    /** The first 63 bytes of a name, unless a sequence of an older edition has all of it. */
+    /** The first 63 bytes of a name, unless a sequence of the dialect sql has all of it. */
     public String orCut(String name) {
         return NameLength.of(name) > NameLength.LIMIT && find(name) == null
                 ? NameLength.cut(name, NameLength.LIMIT)

@@ -27,10 +27,10 @@ public final class TableTraits {
     /** The name of the primary key, unless it is the usual one. */
     public static final String KEY_NAME_TAG = "partita.key_name";
 
-    /** Marks a key that no statement has declared, so that ADD PRIMARY KEY may replace it. */
+    /** Marks a key that a release before 0.7.0 has guessed, so that ADD PRIMARY KEY may replace it. */
     public static final String IMPLIED_KEY_TAG = "partita.implied_key";
 
-    /** The option of CREATE TABLE, and its value, by which a table gets no implied key. */
+    /** The option of CREATE TABLE, and its value, which says that a table is meant to have no key. */
     public static final String KEY_OPTION = "primary_key";
 
     public static final String NO_KEY = "none";

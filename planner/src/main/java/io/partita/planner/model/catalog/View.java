@@ -5,13 +5,11 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault why it cannot be read since a table has changed, or null
  * @param successor null unless a change of a table is under way, has failed or was interrupted
  * @param unconfirmed none as soon as a client has compared them with the tables after the view was stored
+ * @param encoded the query as an older release has stored it; null if it is stored as this release would
  */
 public record View(
         String name,
@@ -33,11 +32,9 @@ public record View(
         Instant madeAt,
         @Nullable String fault,
         @Nullable ViewSuccessor successor,
-        BoundNames unconfirmed)
+        BoundNames unconfirmed,
+        @Nullable String encoded)
         implements Named {
-
-    /** Begins the text of a query that was written in the dialect {@code postgresql}. */
-    static final String POSTGRESQL = "/* postgresql */ ";
 
     /** Ends the text of a view that refuses to write rows which it would not show. */
     public static final String CHECK_OPTION = " WITH CHECK OPTION";
@@ -50,63 +47,39 @@ public record View(
     /** A view as CREATE VIEW makes it. */
     public View(
             String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt) {
-        this(name, nameCase, columns, query, tables, madeAt, null, null, BoundNames.NONE);
+        this(name, nameCase, columns, query, tables, madeAt, null, null, BoundNames.NONE, null);
     }
 
-    /** The text that a view keeps of a query in a dialect. */
-    public static String text(String query, SessionOptions.Dialect dialect) {
-        return dialect == SessionOptions.Dialect.POSTGRESQL ? POSTGRESQL + query : query;
+    /** The text that a view keeps of a query. It begins with the marks of its rules and its dialect. */
+    public static String text(String query, SessionOptions.Dialect dialect, boolean hasDocumentRules) {
+        return (hasDocumentRules ? RuleText.DOCUMENT_RULES_MARK : "")
+                + (dialect == SessionOptions.Dialect.POSTGRESQL ? RuleText.POSTGRESQL_MARK : "")
+                + query;
     }
 
     /** The dialect of the query at an offset of a statement. It is that of the session, unless the statement is one that {@link #statement} has printed. */
     public static SessionOptions.Dialect dialectAt(String statement, int offset, SessionOptions.Dialect session) {
-        return statement.startsWith(POSTGRESQL, offset - POSTGRESQL.length())
+        return statement.startsWith(RuleText.POSTGRESQL_MARK, offset - RuleText.POSTGRESQL_MARK.length())
                 ? SessionOptions.Dialect.POSTGRESQL
                 : session;
     }
 
     /** The dialect in which its query was written, and is read by every session. */
     public SessionOptions.Dialect dialect() {
-        return query.startsWith(POSTGRESQL, editionMark().length())
+        return query.startsWith(
+                        RuleText.POSTGRESQL_MARK, hasDocumentRules() ? RuleText.DOCUMENT_RULES_MARK.length() : 0)
                 ? SessionOptions.Dialect.POSTGRESQL
                 : SessionOptions.Dialect.SQL;
     }
 
-    /** Begins the text of a query that has another meaning in another edition. A stored view of edition 1 needs none. */
-    public static String markOf(int edition) {
-        return "/* edition " + edition + " */ ";
+    /** Whether SQL tables follow the rules of documents in its query, as they did in the release that stored it. */
+    public boolean hasDocumentRules() {
+        return query.startsWith(RuleText.DOCUMENT_RULES_MARK);
     }
 
-    /** The edition of the query at an offset of a statement: that of its mark, or else that of the session. */
-    public static int editionAt(String statement, int offset, int session) {
-        int end = offset - (statement.startsWith(POSTGRESQL, offset - POSTGRESQL.length()) ? POSTGRESQL.length() : 0);
-        return editions()
-                .filter(edition -> statement.startsWith(
-                        markOf(edition), end - markOf(edition).length()))
-                .findFirst()
-                .orElse(session);
-    }
-
-    public int edition() {
-        return editions()
-                .filter(edition -> query.startsWith(markOf(edition)))
-                .findFirst()
-                .orElse(1);
-    }
-
-    static IntStream editions() {
-        return IntStream.rangeClosed(1, Meaning.EDITION_OF_SQL_TABLES);
-    }
-
-    private String editionMark() {
-        return query.startsWith(markOf(edition())) ? markOf(edition()) : "";
-    }
-
-    /** Its query without the mark of its dialect. */
+    /** Its query without marks. */
     public String writtenQuery() {
-        return dialect() == SessionOptions.Dialect.POSTGRESQL
-                ? withoutOption().substring(editionMark().length() + POSTGRESQL.length())
-                : withoutOption();
+        return withoutOption().substring(text("", dialect(), hasDocumentRules()).length());
     }
 
     public boolean checksWrites() {
@@ -129,7 +102,7 @@ public record View(
 
     /** The view as it is first stored. */
     public View created(Instant time, BoundNames names) {
-        return new View(name, nameCase, columns, query, tables, time, fault, successor, names);
+        return new View(name, nameCase, columns, query, tables, time, fault, successor, names, encoded);
     }
 
     /** The view after its unconfirmed names have been compared with the tables. It has a fault if they differ. */
@@ -146,11 +119,21 @@ public record View(
 
     /** The view after it has followed a change of a table. */
     public View rewritten(String newQuery, List<String> newTables, @Nullable String newFault) {
-        return new View(name, nameCase, columns, newQuery, newTables, madeAt, newFault, null, BoundNames.NONE);
+        return new View(
+                name,
+                nameCase,
+                columns,
+                newQuery,
+                newTables,
+                madeAt,
+                newFault,
+                null,
+                BoundNames.NONE,
+                newQuery.equals(query) ? encoded : null);
     }
 
     public View withSuccessor(@Nullable ViewSuccessor other) {
-        return new View(name, nameCase, columns, query, tables, madeAt, fault, other, unconfirmed);
+        return new View(name, nameCase, columns, query, tables, madeAt, fault, other, unconfirmed, encoded);
     }
 
     /** Why it cannot stand where only a table can. */

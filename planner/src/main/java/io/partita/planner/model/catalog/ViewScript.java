@@ -8,7 +8,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.older.ViewMarks;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TemporaryView;
 import java.util.List;
@@ -18,9 +18,9 @@ import java.util.TreeMap;
 /** A script of CREATE VIEW statements, which is parsed and not bound.
  *
  * @param origin what a message calls the script */
-public record ViewScript(String origin, String text, int edition) {
+public record ViewScript(String origin, String text) {
     public List<TemporaryView> views() {
-        String script = edition > 1 ? NestedComments.flatten(text) : text;
+        String script = NestedComments.flatten(text);
         Map<String, TemporaryView> views = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         ScriptReader.statements(script).forEach(piece -> {
             try {
@@ -47,13 +47,11 @@ public record ViewScript(String origin, String text, int edition) {
         }
         int begin = create.query().position().offset();
         SessionOptions.Dialect dialect = View.dialectAt(statement, begin, SessionOptions.Dialect.SQL);
-        int own = View.editionAt(statement, begin, edition);
-        boolean needsMark = dialect == SessionOptions.Dialect.SQL ? own > 1 : own >= Meaning.EDITION_OF_SQL_TABLES;
-        String mark = needsMark ? View.markOf(own) : "";
+
         TemporaryView view = new TemporaryView(
                 create.view().text(),
                 create.columns().stream().map(Identifier::text).toList(),
-                mark + View.text(statement.substring(begin), dialect),
+                View.text(statement.substring(begin), dialect, ViewMarks.hasDocumentRulesAt(statement, begin)),
                 true);
         if (create.orReplace() || !views.containsKey(view.name())) {
             views.put(view.name(), view);

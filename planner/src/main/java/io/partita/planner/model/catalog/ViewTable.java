@@ -9,6 +9,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.planner.model.older.ViewMarks;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +37,6 @@ public final class ViewTable {
     private static final String MARK_BEFORE = "mark_before";
     private static final String TABLE_AFTER = "table_after";
     private static final String MARK_AFTER = "mark_after";
-
-    /** Stands for {@link View#POSTGRESQL} in the store. It is no SQL, so a driver that lacks the dialect refuses the view and gives it no other meaning. */
-    private static final String STORED_POSTGRESQL = "DIALECT postgresql: ";
 
     private ViewTable() {}
 
@@ -158,27 +156,7 @@ public final class ViewTable {
     }
 
     private static AttributeValue storedQuery(View view) {
-        return AttributeValue.of(withPrefix(
-                withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL),
-                View.markOf(view.edition()),
-                storedEdition(view.edition())));
-    }
-
-    /** A client that lacks the edition fails to parse this mark, and so cannot misread the view. */
-    private static String storedEdition(int edition) {
-        return "EDITION " + edition + ": ";
-    }
-
-    private static String query(String stored) {
-        String query = withPrefix(stored, STORED_POSTGRESQL, View.POSTGRESQL);
-        for (int edition : View.editions().toArray()) {
-            query = withPrefix(query, storedEdition(edition), View.markOf(edition));
-        }
-        return query;
-    }
-
-    private static String withPrefix(String text, String former, String other) {
-        return text.startsWith(former) ? other + text.substring(former.length()) : text;
+        return AttributeValue.of(view.encoded() == null ? ViewMarks.encode(view.query()) : view.encoded());
     }
 
     private static void putText(Map<String, AttributeValue> attributes, String name, @Nullable String text) {
@@ -193,19 +171,22 @@ public final class ViewTable {
     }
 
     private static @Nullable View view(Item item) {
-        return item.get(VIEW) instanceof AttributeValue.StringValue name
-                        && item.get(QUERY) instanceof AttributeValue.StringValue query
-                ? new View(
-                        name.value(),
-                        nameCase(item),
-                        names(item.get(COLUMNS)),
-                        query(query.value()),
-                        names(item.get(TABLES)),
-                        madeAt(item),
-                        item.get(FAULT) == null ? null : text(item, FAULT),
-                        successor(item),
-                        unconfirmed(item))
-                : null;
+        if (!(item.get(VIEW) instanceof AttributeValue.StringValue name
+                && item.get(QUERY) instanceof AttributeValue.StringValue stored)) {
+            return null;
+        }
+        String query = ViewMarks.decode(stored.value());
+        return new View(
+                name.value(),
+                nameCase(item),
+                names(item.get(COLUMNS)),
+                query,
+                names(item.get(TABLES)),
+                madeAt(item),
+                item.get(FAULT) == null ? null : text(item, FAULT),
+                successor(item),
+                unconfirmed(item),
+                ViewMarks.encode(query).equals(stored.value()) ? null : stored.value());
     }
 
     private static @Nullable ViewSuccessor successor(Item item) {

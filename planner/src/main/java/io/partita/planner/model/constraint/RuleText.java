@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The text of the expressions that rules hold. Each name in it is the exact name of a column. */
@@ -34,8 +35,17 @@ public final class RuleText {
     /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
     public static final String DIALECT_SWITCH = "POSTGRESQL";
 
-    /** Stands around an expression that only edition 3 gives its meaning. */
-    public static final String EDITION_SWITCH = "EDITION_3";
+    /** Stands around a stored expression that follows the rules of SQL tables. Without it, stored text has the rules of documents. */
+    public static final String TABLE_RULES_SWITCH = "EDITION_3";
+
+    /** {@code DOCUMENT_RULES(a || b)} reads its argument as stored text, and a table stores that argument as it is. */
+    public static final String DOCUMENT_RULES_SWITCH = "DOCUMENT_RULES";
+
+    /** Stands before the query of a view, or the type of an array, that has the meaning of the dialect {@code postgresql}. */
+    public static final String POSTGRESQL_MARK = "/* postgresql */ ";
+
+    /** Stands before the query of a view, the type of an array, or a definition of an older dump, that has the rules of documents. */
+    public static final String DOCUMENT_RULES_MARK = "/* document rules */ ";
 
     private RuleText() {}
 
@@ -125,10 +135,10 @@ public final class RuleText {
         return roots;
     }
 
-    /** Whether a call only names the dialect or the edition of its argument. */
+    /** Whether a call only names the dialect or the rules of its argument. */
     public static boolean isSwitch(Expression.FunctionCall call) {
-        return (call.name().text().equalsIgnoreCase(DIALECT_SWITCH)
-                        || call.name().text().equalsIgnoreCase(EDITION_SWITCH))
+        return Stream.of(DIALECT_SWITCH, TABLE_RULES_SWITCH, DOCUMENT_RULES_SWITCH)
+                        .anyMatch(call.name().text()::equalsIgnoreCase)
                 && call.arguments().size() == 1
                 && call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()));
     }

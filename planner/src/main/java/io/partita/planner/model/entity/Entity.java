@@ -16,7 +16,6 @@ import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -306,7 +305,10 @@ public final class Entity {
             if (value == null && key.contains(name)) {
                 throw new QueryException(QueryErrorCode.NULL_KEY, making(name, row) + "; give each of them a value");
             } else if (value != null && equationsOf(name).anyMatch(each -> cuts(each, row, arguments))) {
-                refuseCut(making(name, row), arguments);
+                throw new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        making(name, row)
+                                + ", which LPAD cuts; write LPAD(x, GREATEST(n, LENGTH(x)), '0') in the view");
             }
             attributes.compute(name, (same, old) -> value);
         }
@@ -349,15 +351,6 @@ public final class Entity {
                                 instanceof AttributeValue.StringValue whole
                         && call.evaluate(row, arguments) instanceof AttributeValue.StringValue padded
                         && padded.value().length() < whole.value().length());
-    }
-
-    private void refuseCut(String making, Arguments arguments) {
-        String message = making + ", which LPAD cuts; write LPAD(x, GREATEST(n, LENGTH(x)), '0') in the view";
-        if (rules.isClause() || arguments.has(Meaning.GUARDED_ENTITIES)) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, message);
-        } else if (arguments.execution() != null) {
-            arguments.execution().warn(new Execution.Warning(Execution.Warning.VIEW_AFFECTED, message));
-        }
     }
 
     private String making(String attribute, Item row) {

@@ -7,11 +7,8 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
-import io.partita.planner.model.expression.ScalarText;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +21,7 @@ public record ExampleForm(String name, AttributeValue example, Effect effect) im
     public enum Effect {
         /** It takes the form, and loses the digits of a second that the example lacks. */
         EXACT,
-        CONVERTS,
-        /** It stays, with the warning that edition 3 would convert it. */
-        WARNS
+        CONVERTS
     }
 
     public Scalar of(Scalar value) {
@@ -67,16 +62,7 @@ public record ExampleForm(String name, AttributeValue example, Effect effect) im
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
-        AttributeValue formed = value == null ? null : formed(value, arguments);
-        if (effect != Effect.WARNS) {
-            return formed;
-        } else if (!Objects.equals(formed, value) && arguments.execution() != null) {
-            arguments
-                    .execution()
-                    .warn(Execution.Warning.beforeEdition3("\"" + name
-                            + "\" keeps the form that the application stores, as in " + ScalarText.of(example)));
-        }
-        return value;
+        return value == null ? null : formed(value, arguments);
     }
 
     private AttributeValue formed(AttributeValue value, Arguments arguments) {

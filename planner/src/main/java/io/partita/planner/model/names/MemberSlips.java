@@ -6,8 +6,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.MemberNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -18,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The names within maps that one statement has likely misspelt. Edition 1 only warns of them, and takes no sample for that. For one thread. */
+/** The names within maps that one statement has likely misspelt. For one thread. */
 final class MemberSlips {
     private static final int MOST_CHECKED = 100;
 
@@ -35,10 +33,6 @@ final class MemberSlips {
         this.options = options;
     }
 
-    private boolean isEnforced() {
-        return options.has(Meaning.CHECKED_MEMBER_NAMES);
-    }
-
     /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
     void check(SqlTable table, Path path, Position written, UnsampledName.Use use) {
         firstOfLast = slips.size();
@@ -50,9 +44,7 @@ final class MemberSlips {
                 || ++checked > MOST_CHECKED) {
             return;
         }
-        if (isEnforced()) {
-            samples.recent(table, false);
-        }
+        samples.recent(table, false);
         MemberNames seen = samples.memberNames(table).within(path.attribute());
         for (int place = 0; place < path.steps().size(); place++) {
             if (path.steps().get(place) instanceof Path.Name step) {
@@ -87,21 +79,11 @@ final class MemberSlips {
 
     /** The tables whose next sample may show that a name is right. */
     Collection<SqlTable> tables() {
-        return isEnforced() ? tables.values() : List.of();
+        return tables.values();
     }
 
     /** The names to look for in the items that the statement reads. */
     Stream<UnsampledName> checked() {
-        return isEnforced() ? slips.stream() : Stream.empty();
-    }
-
-    List<Execution.Warning> warnings() {
-        return isEnforced() || slips.isEmpty()
-                ? List.of()
-                : Stream.concat(
-                                slips.stream().map(slip -> slip.tested().warning()),
-                                Stream.of(Execution.Warning.ofEdition(
-                                        "a write that reads a likely typo within a map is refused")))
-                        .toList();
+        return slips.stream();
     }
 }

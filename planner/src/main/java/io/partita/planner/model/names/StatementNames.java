@@ -175,7 +175,7 @@ public final class StatementNames {
         if (needsOpenTable && tables.stream().allMatch(SqlTable::isClosed)) {
             throw describe(mention).refusalOfClosedTable();
         } else if (needsOpenTable && haveOnlyDeclaredNames(tables)) {
-            throw describe(mention).refusalOfUndeclared();
+            throw describe(mention).refusalOfUndeclared(followsTables);
         } else if (known.isEmpty()) {
             tables.forEach(table -> incomplete.put(table.name(), table));
             unsampled.merge(
@@ -211,7 +211,7 @@ public final class StatementNames {
         return bound;
     }
 
-    /** Binds the text of a view. A stricter reader refuses no name that the dialect and the edition of the view allow. */
+    /** Binds the text of a view. A stricter reader refuses no name that the dialect and the rules of the view allow. */
     public <T> T inView(SessionOptions ofView, Supplier<T> binder) {
         boolean closed = closesSqlTables;
         boolean followed = followsTables;
@@ -364,10 +364,6 @@ public final class StatementNames {
                                 Stream.concat(
                                         members.checked(), strayDots.stream().limit(MOST_REPORTED)))
                         .toList());
-    }
-
-    public List<Warning> memberWarnings() {
-        return members.warnings();
     }
 
     /** Warns of the attributes that the statement adds to tables that have had only their declared columns. */

@@ -2,6 +2,7 @@ package io.partita.planner.model.names;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
@@ -77,10 +78,15 @@ public record UnsampledName(
                 name.position());
     }
 
-    QueryException refusalOfUndeclared() {
+    /** @param mayOpen whether the dialect takes undeclared attributes of a table that asks to be open */
+    QueryException refusalOfUndeclared(boolean mayOpen) {
         return new QueryException(
                 QueryErrorCode.UNKNOWN_COLUMN,
-                noColumn() + advice() + " ALTER TABLE … ADD COLUMN declares another",
+                noColumn() + advice() + " ALTER TABLE … ADD COLUMN declares another"
+                        + (mayOpen && tables.size() == 1
+                                ? ". If rows have it as an undeclared attribute, run ALTER TABLE "
+                                        + RuleText.ofName(tables.get(0)) + " SET (columns = 'open')"
+                                : ""),
                 name.position());
     }
 

@@ -6,8 +6,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
-import io.partita.planner.model.expression.Truth;
-import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,16 +16,12 @@ import org.jspecify.annotations.Nullable;
 public enum RangedValue implements ScalarFunction {
     /** A value that is no collection is its own only element, and has no place. */
     ELEMENTS,
-    /** As without a mark, and warns where {@link #ELEMENTS} would differ. */
-    OF_FIRST_EDITION,
+
     /** UNPIVOT. */
     MEMBERS;
 
     /** PartiQL's name for a value that stands where a map is expected. */
     public static final String UNNAMED = "_1";
-
-    private static final Execution.Warning DIFFERENCE = Execution.Warning.ofEdition(
-            "a path in FROM yields a map or a scalar itself; UNNEST(path) and UNPIVOT mean the same in both editions");
 
     public static boolean isCollection(AttributeValue value) {
         return isCollection(value.type());
@@ -61,10 +55,6 @@ public enum RangedValue implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(row, arguments);
-        if (this == OF_FIRST_EDITION && Truth.isKnown(value) && !isCollection(value) && arguments.execution() != null) {
-            arguments.execution().warn(DIFFERENCE);
-        }
-        return value;
+        return operands.get(0).evaluate(row, arguments);
     }
 }

@@ -115,7 +115,6 @@ public sealed interface Plan {
     /**
      * A write with the hints DRY_RUN, RATE or JOB.
      *
-     * @param foretellsReads whether its dry run has a column for read units
      * @param mayDrawNumbers whether even its dry run may move a sequence
      * @param rate write units in a second; 0 for no limit
      * @param statement its text without hints, by which a job knows it again
@@ -123,7 +122,7 @@ public sealed interface Plan {
     record BulkWriting(
             Writing writing,
             boolean isDryRun,
-            boolean foretellsReads,
+
             boolean mayDrawNumbers,
             double rate,
             @Nullable String job,
@@ -141,7 +140,7 @@ public sealed interface Plan {
 
         /** Those of a dry run. */
         public List<ColumnDescription> columns() {
-            return foretellsReads ? COLUMNS : COLUMNS.subList(0, COLUMNS.size() - 1);
+            return COLUMNS;
         }
     }
 

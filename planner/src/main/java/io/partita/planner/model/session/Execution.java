@@ -54,7 +54,6 @@ public final class Execution extends CallLimit {
     private final AtomicLong effects = new AtomicLong();
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
-    private @Nullable Set<Warning> warned;
     private @Nullable StatementClock clock;
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
@@ -106,7 +105,7 @@ public final class Execution extends CallLimit {
         child.sessionAtomicity = sessionAtomicity();
         child.loadRows = loadRows;
         child.listener = listener;
-        child.warned = warned;
+
         child.blocks = blocks();
         return child;
     }
@@ -134,7 +133,7 @@ public final class Execution extends CallLimit {
         step.drawn = drawn;
         step.session = session;
         step.writePace = writePace;
-        step.warned = warned;
+
         step.listener = listener;
         try {
             return step.apply(() -> statement.run(step));
@@ -240,11 +239,6 @@ public final class Execution extends CallLimit {
     /** Gives it the numbers of its connection, before it begins. */
     public void continueFrom(DrawnNumbers ofConnection) {
         drawn = ofConnection;
-    }
-
-    /** Gives it the differences between editions that its connection has reported, before it begins. */
-    public void reportOnce(Set<Warning> ofConnection) {
-        warned = ofConnection;
     }
 
     /** Those of its connection. An execution without one remembers none. */
@@ -445,14 +439,6 @@ public final class Execution extends CallLimit {
         return meter;
     }
 
-    /** Applies the budget to the next read of any kind. */
-    public void beforeRead() {
-        Warning warning = meter.beforeRead();
-        if (warning != null) {
-            warn(warning);
-        }
-    }
-
     /** The tally with the units of the meter, which also has those of samples, checks and the catalog. */
     public Tally total() {
         Tally own = tally();
@@ -496,9 +482,7 @@ public final class Execution extends CallLimit {
 
     /** Warns of something, once: a subquery may do it for every row around it. */
     public void warn(Warning warning) {
-        if (warned != null && warning.sqlState().equals(Warning.OLDER_EDITION) && !warned.add(warning)) {
-            return;
-        }
+
         synchronized (warnings) {
             warnings.putIfAbsent(warning, () -> warning);
         }
@@ -621,16 +605,14 @@ public final class Execution extends CallLimit {
         public static final String HIDDEN_ATTRIBUTE = "01P02";
         /** A statement that wrote many items one by one. */
         public static final String NOT_ATOMIC = "01P03";
-        /** A name that Amazon DynamoDB does not take. */
-        public static final String SHORT_NAME = "01P04";
-        /** A definition that committed the transaction before it. */
+        /** A part of a transaction that no rollback undoes. */
         public static final String COMMITTED_FIRST = "01P05";
         /** COMMIT or ROLLBACK without a transaction. */
         public static final String NOTHING_TO_END = "01P06";
         /** A DROP with IF EXISTS that left a table or view whose name has another case. */
         public static final String OTHER_CASE = "01P09";
-        /** A table that declares no key, and gets one. */
-        public static final String IMPLIED_KEY = "01P10";
+        /** An upsert into a table without a key, which adds every row. */
+        public static final String WITHOUT_KEY = "01P10";
 
         /** A name that is neither a column nor an attribute that the sample shows. */
         public static final String UNKNOWN_NAME = "01P11";
@@ -676,9 +658,6 @@ public final class Execution extends CallLimit {
         /** An index orders the key of a table whose rows cannot move. */
         public static final String ORDERED_BY_INDEX = "01P57";
 
-        /** The statement means something else in the next edition. A connection reports each such difference once. */
-        public static final String OLDER_EDITION = "01P60";
-
         /** A read by keys has discarded nearly all of many items. */
         public static final String DISCARDED_ITEMS = "01P61";
         /** A job has left items unchanged, or had finished before. */
@@ -702,22 +681,6 @@ public final class Execution extends CallLimit {
         public static Warning withoutEffect(String words) {
             return new Warning(
                     WITHOUT_EFFECT, words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita");
-        }
-
-        /** The difference continues "with edition=3,". */
-        public static Warning beforeEdition3(String difference) {
-            return new Warning(
-                    OLDER_EDITION,
-                    "the statement has the meaning of its edition; with edition=3 (SET partita.edition = 3 on PostgreSQL's port), "
-                            + difference);
-        }
-
-        /** The difference continues "with edition=2,". */
-        public static Warning ofEdition(String difference) {
-            return new Warning(
-                    OLDER_EDITION,
-                    "the statement has its meaning of edition 1; with edition=2 (SET partita.edition = 2 on PostgreSQL's port), "
-                            + difference);
         }
     }
 

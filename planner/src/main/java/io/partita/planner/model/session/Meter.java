@@ -69,9 +69,9 @@ public final class Meter {
         return isBilled ? readUnits : ofPlan.get().readUnits() + sampledUnits;
     }
 
-    /** In editions 1 and 2, a sample that nobody bills is in no report. */
+    /** In PartiQL, a sample that costs nothing is in no report. */
     synchronized double reportedReadUnits() {
-        return isBilled || options.has(Meaning.WHOLE_BUDGETS)
+        return isBilled || options.dialect().isSql()
                 ? readUnits()
                 : ofPlan.get().readUnits();
     }
@@ -102,22 +102,16 @@ public final class Meter {
     }
 
     /**
-     * Is called before each read. It refuses only once, so that the statement can tidy up.
+     * Is called before each read. It refuses only once, so that the statement can tidy up. In PartiQL, the budget bounds only the
+     * reads of the plan.
      *
-     * @return a warning for an edition whose budget bounds only the reads of the plan, or null
      * @throws QueryException BUDGET_EXCEEDED
      */
-    Execution.@Nullable Warning beforeRead() {
-        if (readUnitsLeft() > 0) {
-            return null;
+    public void beforeRead() {
+        if (readUnitsLeft() > 0 || !options.dialect().isSql()) {
+            return;
         }
         double budget = readBudget;
-        if (!options.has(Meaning.WHOLE_BUDGETS)) {
-            return readUnits() > budget
-                    ? Execution.Warning.beforeEdition3(
-                            "maxReadUnits also bounds samples, checks and jobs, which have passed it here")
-                    : null;
-        }
         readBudget = Double.POSITIVE_INFINITY;
         throw new QueryException(
                 QueryErrorCode.BUDGET_EXCEEDED,

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
  * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
  * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
  * @param isInUtc whether the session computes times in UTC, as the expressions of indexes do
- * @param edition selects between released meanings and their successors
+ * @param hasDocumentRules whether SQL tables follow the rules of documents too. No session asks for that: the binder sets it for stored
+ *     text that has those rules
  * @param temporarySchema the prefix of the temporary tables of the connection; empty until it has one
  */
 public record SessionOptions(
@@ -48,7 +49,7 @@ public record SessionOptions(
         WorkLimits work,
         boolean pushesDown,
         boolean isInUtc,
-        int edition,
+        boolean hasDocumentRules,
         List<TemporaryView> temporaryViews,
         String temporarySchema) {
 
@@ -70,7 +71,7 @@ public record SessionOptions(
             WorkLimits.DEFAULT,
             true,
             true,
-            1,
+            false,
             List.of(),
             "");
 
@@ -90,9 +91,8 @@ public record SessionOptions(
             return this != PARTIQL;
         }
 
-        /** Whether it has the meaning in every edition. */
         public boolean has(Meaning meaning) {
-            return meaning.holdsIn(this, 1);
+            return meaning.holdsIn(this);
         }
     }
 
@@ -120,34 +120,24 @@ public record SessionOptions(
     }
 
     public boolean has(Meaning meaning) {
-        return meaning.holdsIn(dialect, edition);
+        return dialect.has(meaning);
     }
 
     /** Whether SQL tables and their values have the meaning. */
     public boolean hasOnSqlTables(Meaning meaning) {
-        return meaning.holdsOnSqlTables(dialect, edition);
+        return hasDocumentRules ? has(meaning) : meaning.holdsOnSqlTables(dialect);
     }
 
-    /** Whether only the next edition has the meaning, so that a statement which depends on it has to warn. */
-    public boolean precedes(Meaning meaning) {
-        return !has(meaning) && meaning.holdsIn(dialect, edition + 1);
-    }
-
-    /** Whether a transaction may go on in a draft. */
+    /** Whether a transaction may go on in a draft, so that it takes definitions, and writes beyond the size of one commit. */
     public boolean allowsDrafts(Capabilities store) {
         return dialect.isSql() && store.hasGate() && !transactions.hasAmazonLimits();
-    }
-
-    /** Whether definitions belong to their transactions. */
-    public boolean draftsDefinitions(Capabilities store) {
-        return has(Meaning.WHOLE_MIGRATIONS) && allowsDrafts(store);
     }
 
     /** Whether a statement that is too large for one commit must not be written in parts. */
     public boolean keepsStatementsWhole(Capabilities store) {
         return transactions.atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS
                 || (transactions.atomicStatements() != TransactionOptions.AtomicStatements.FALSE
-                        && draftsDefinitions(store));
+                        && allowsDrafts(store));
     }
 
     public SessionOptions withDialect(Dialect value) {
@@ -202,8 +192,8 @@ public record SessionOptions(
         return with(copy -> copy.temporarySchema = value);
     }
 
-    public SessionOptions withEdition(int value) {
-        return with(copy -> copy.edition = value);
+    public SessionOptions withDocumentRules(boolean value) {
+        return with(copy -> copy.hasDocumentRules = value);
     }
 
     public SessionOptions withUser(String value) {
@@ -249,7 +239,7 @@ public record SessionOptions(
                 copy.work,
                 pushesDown,
                 copy.isInUtc,
-                copy.edition,
+                copy.hasDocumentRules,
                 copy.temporaryViews,
                 copy.temporarySchema);
     }
@@ -270,7 +260,7 @@ public record SessionOptions(
         WorkLimits work = work();
         String user = user();
         boolean isInUtc = isInUtc();
-        int edition = edition();
+        boolean hasDocumentRules = hasDocumentRules();
         List<TemporaryView> temporaryViews = temporaryViews();
         String temporarySchema = temporarySchema();
     }

@@ -7,7 +7,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +26,7 @@ public final class SessionZones {
      *
      * @throws QueryException INVALID_VALUE if it is neither
      */
-    public static ZoneId read(String text, SessionOptions options, Consumer<Execution.Warning> warnings) {
+    public static ZoneId read(String text, SessionOptions options) {
         String capitals = text.strip().toUpperCase(Locale.ROOT);
         Matcher bare = BARE.matcher(capitals);
         Matcher interval = INTERVAL.matcher(capitals);
@@ -40,7 +39,7 @@ public final class SessionZones {
                         bare,
                         bare.group("minutes") != null
                                 && !offset(bare, false).equals(ZoneOffset.UTC)
-                                && isAsInPostgresql(options, warnings));
+                                && options.has(Meaning.POSTGRESQL_ZONES));
             } else if (posix.matches() && posix.group("java") == null) {
                 return offset(posix, true);
             } else if (posix.matches()) {
@@ -53,17 +52,9 @@ public final class SessionZones {
                             + "'; an offset has at most 18 hours, and a name is like 'Europe/Berlin'",
                     tooFar);
         }
-        return capitals.equals(CENTRAL_EUROPE) && isAsInPostgresql(options, warnings)
+        return capitals.equals(CENTRAL_EUROPE) && options.has(Meaning.POSTGRESQL_ZONES)
                 ? ZoneId.of(CENTRAL_EUROPE)
                 : NamedZones.zone(text);
-    }
-
-    private static boolean isAsInPostgresql(SessionOptions options, Consumer<Execution.Warning> warnings) {
-        if (options.precedes(Meaning.POSTGRESQL_ZONES)) {
-            warnings.accept(Execution.Warning.ofEdition(
-                    "the time zone '+02:00' is west of Greenwich, and CET has summer time"));
-        }
-        return options.has(Meaning.POSTGRESQL_ZONES);
     }
 
     private static ZoneOffset offset(Matcher offset, boolean isWestward) {

@@ -19,6 +19,7 @@ public record SettingChange(Setting setting, @Nullable String value) {
      */
     public static SettingChange of(
             String name, @Nullable String value, SessionOptions options, Consumer<Execution.Warning> warnings) {
+        RemovedSettings.refuse(name);
         Setting setting = Setting.named(name)
                 .orElseThrow(() -> refusal(
                         QueryErrorCode.UNKNOWN_INDEX,
@@ -29,6 +30,8 @@ public record SettingChange(Setting setting, @Nullable String value) {
             throw refusal(QueryErrorCode.INVALID_VALUE, name + " cannot be changed", options);
         } else if (value == null) {
             return new SettingChange(setting, null);
+        } else if (setting.name().equals(Setting.EDITION)) {
+            RemovedSettings.requireEdition(value);
         } else if (!setting.takes(value)) {
             throw setting.effect() == Setting.Effect.NONE
                     ? refusal(QueryErrorCode.NOT_SUPPORTED, setting.advice(), options)
@@ -39,7 +42,7 @@ public record SettingChange(Setting setting, @Nullable String value) {
         return new SettingChange(
                 setting,
                 setting.name().equals(Setting.TIME_ZONE)
-                        ? SessionZones.read(value, options, warnings).getId()
+                        ? SessionZones.read(value, options).getId()
                         : setting.normalized(value));
     }
 

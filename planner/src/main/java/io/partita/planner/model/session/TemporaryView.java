@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * A view that only one connection has. It travels with the options of each statement, so no store or server keeps it.
  *
- * @param query its text, with the marks of its dialect and edition
+ * @param query its text, with the marks of its rules and its dialect
  * @param isOfFile whether it stands for a stored view, so that the catalog lists it in the schema public
  */
 public record TemporaryView(String name, List<String> columns, String query, boolean isOfFile) {

@@ -105,7 +105,7 @@ public final class CatalogView implements PgRelation {
         return columns;
     }
 
-    /** The columns without the types that edition 1 keeps. */
+    /** The columns with PostgreSQL's types, where the dialect sql has plainer ones. */
     public List<ColumnDescription> exactDescriptions() {
         return slots.stream().map(RelationShape.Slot::column).toList();
     }

@@ -8,10 +8,8 @@ import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.dependency.TableSequences;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.NamedFunction;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.PostgresqlType;
@@ -30,14 +28,9 @@ record PgDefault(SchemaObjects objects) {
     private static final Pattern NODE = Pattern.compile("(?s)\\{DEFAULT (\\d{1,10}) (.*)}");
     private static final Pattern NULL = Pattern.compile("NULL|CAST\\(NULL AS [\\w ]+\\)");
     private static final PgType TEXT = PgType.of(PostgresqlType.TEXT);
-    private static final Execution.Warning UNTYPED = new Execution.Warning(
-            Execution.Warning.OLDER_EDITION,
-            "the catalog shows defaults without their casts, so a client may overlook them;"
-                    + " with edition=3 (SET partita.edition = 3 on PostgreSQL's port), it shows them as PostgreSQL does");
 
-    /** Rails asks for ISO intervals, which no program of 0.5.0 could. So it gets its defaults in every edition. */
     private boolean isTyped() {
-        return objects.execution().options().has(Meaning.TYPED_DEFAULTS) || IntervalStyle.isIso(objects.execution());
+        return objects.execution().options().has(Meaning.TYPED_DEFAULTS);
     }
 
     /** Whether a column has a row in {@code pg_attrdef}. PostgreSQL keeps DEFAULT NULL only for a type with a size, or a domain. */
@@ -65,24 +58,14 @@ record PgDefault(SchemaObjects objects) {
             return text(
                     parts.group(2), objects.type(Long.parseLong(parts.group(1))).orElse(TEXT), isPretty);
         }
-        String text = PgText.expression(node, isPretty);
-        // The pretty form is for people, who need no cast.
-        if (!isPretty && !isTyped() && objects.isOfPostgresql() && text.startsWith("'")) {
-            objects.execution().warn(UNTYPED);
-        }
-        return text;
+        return PgText.expression(node, isPretty);
     }
 
     /** The default of a column in {@code information_schema}, or null. */
     @Nullable
     String of(PgAttribute column) {
         String stored = column.column().generated() == null && exists(column) ? column.expression() : null;
-        if (stored == null || !objects.isOfPostgresql()) {
-            return stored;
-        }
-        return isTyped()
-                ? text(stored, ColumnTypeViews.underlying(objects, column), false)
-                : PgText.expression(stored, false);
+        return stored != null && isTyped() ? text(stored, ColumnTypeViews.underlying(objects, column), false) : stored;
     }
 
     @Nullable

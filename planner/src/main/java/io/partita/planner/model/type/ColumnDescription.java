@@ -27,6 +27,7 @@ public record ColumnDescription(
         boolean isRequired,
         ValueOrigin origin,
         ValueForm form) {
+    private static final int LONGEST_LABEL = 128;
 
     /**
      * A column of a view, or a path into a document. A tool writes an edited cell to the column of this name.
@@ -118,5 +119,11 @@ public record ColumnDescription(
     /** The type that expressions may rely on. */
     public SqlType certainType() {
         return isSampled ? SqlType.ANY : type;
+    }
+
+    /** The label of an expression that is no path and has no alias, which is its text. */
+    public static String labelOf(String written) {
+        String text = written.strip().replaceAll("\\s+", " ");
+        return text.length() > LONGEST_LABEL ? text.substring(0, LONGEST_LABEL) : text;
     }
 }

@@ -1,10 +1,10 @@
 package io.partita.shell.cluster;
 
-import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.node.StoppedNode;
 import io.partita.shell.options.TemporaryDirectory;
+import io.partita.shell.server.EditionOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -70,8 +71,8 @@ public final class DemoCommand implements Callable<Integer> {
                     "The port of the first node for PostgreSQL's clients; the other nodes take the next ones. Default: none.")
     private @Nullable Integer postgresqlPort;
 
-    @Option(names = "--edition", paramLabel = "N", description = "The edition of SQL, as for a node. Choose 3.")
-    private @Nullable Integer edition;
+    @Mixin
+    private EditionOption edition = new EditionOption();
 
     @Option(
             names = "--throttle",
@@ -95,9 +96,6 @@ public final class DemoCommand implements Callable<Integer> {
                     specification.commandLine(), "--port must be from 1 to " + (65_535 - NODES.size()));
         } else if (regions < 1 || regions > REGIONS.size()) {
             throw new ParameterException(specification.commandLine(), "--regions must be from 1 to " + REGIONS.size());
-        } else if (edition != null && (edition < 1 || edition > DatabaseSettings.NEWEST_EDITION)) {
-            throw new ParameterException(
-                    specification.commandLine(), "--edition must be from 1 to " + DatabaseSettings.NEWEST_EDITION);
         } else if (postgresqlPort != null && (postgresqlPort < 1 || postgresqlPort > 65_535 - REGIONS.size())) {
             throw new ParameterException(
                     specification.commandLine(), "--pg-port must be from 1 to " + (65_535 - REGIONS.size()));
@@ -165,10 +163,7 @@ public final class DemoCommand implements Callable<Integer> {
         DemoPorts.keep(directory, internal);
         List<String> addresses = nodes.stream().map(DemoNode::answering).toList();
         say(output, "");
-        say(
-                output,
-                "JDBC:  jdbc:partita://" + String.join(",", addresses)
-                        + (edition == null ? "" : "?edition=" + edition));
+        say(output, "JDBC:  jdbc:partita://" + String.join(",", addresses));
         say(output, "SQL:   partita sql jdbc:partita://" + String.join(",", addresses));
         say(
                 output,
@@ -212,9 +207,7 @@ public final class DemoCommand implements Callable<Integer> {
     /** The options of a node that follow from those of this command. */
     private List<String> options(DemoNode node) {
         List<String> options = new ArrayList<>(throttle ? List.of("--throttle") : List.of());
-        if (edition != null) {
-            options.add("--edition=" + edition);
-        }
+
         if (postgresqlPort != null) {
             options.addAll(List.of("--pg-port=" + (postgresqlPort + nodes.indexOf(node)), "--pg-allow-loosening"));
         }

@@ -1,48 +1,23 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.DatabaseSettings;
 import io.partita.jdbc.open.ConnectionProperty;
 import java.sql.SQLException;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** The edition of a new database, and of PostgreSQL's clients. */
-final class EditionOption {
-    @Option(
-            names = "--edition",
-            paramLabel = "N",
-            description =
-                    "The edition of SQL for PostgreSQL's clients, 1, 2 or 3. Choose 3: a new database stores it for all clients. Default: that of the database, or 1")
-    private @Nullable String edition;
+/** The option {@code --edition}. It takes only 3, which has no effect. */
+public final class EditionOption {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
-    /** Adds the edition to the properties of the sessions, and returns what is wrong with it, or null. */
-    @Nullable
-    String addTo(Map<String, String> properties) {
-        if (edition == null) {
-            return null;
-        }
+    @Option(names = "--edition", paramLabel = "N", hidden = true)
+    void check(String edition) {
         try {
-            String other = properties.put(
-                    ConnectionProperty.EDITION.propertyName(), ConnectionProperty.EDITION.checked(edition));
-            return other == null || other.equals(edition)
-                    ? null
-                    : "--edition and the property edition disagree; leave one out";
-        } catch (SQLException wrong) {
-            return "--edition: " + wrong.getMessage();
+            ConnectionProperty.EDITION.checked(edition);
+        } catch (SQLException gone) {
+            throw new ParameterException(command.commandLine(), "--edition: " + gone.getMessage(), gone);
         }
-    }
-
-    /** The checked value, or null if the option is absent. */
-    @Nullable
-    String value() {
-        return edition == null ? null : edition.strip();
-    }
-
-    /** What a new database stores. */
-    Map<String, String> ofNewDatabase() {
-        return edition == null
-                ? Map.of()
-                : DatabaseSettings.ofNew(Integer.parseInt(edition.strip()), ConnectionProperty.DIALECT.defaultValue());
     }
 }

@@ -1,6 +1,5 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.objects.Buckets;
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -132,7 +130,7 @@ abstract class EngineCommand extends ServingCommand {
     @Override
     final ItemStore openStore() throws IOException {
         Path data = data();
-        boolean isNewPlace = data == null || !CreationNotice.hasDatabase(data);
+
         CreationNotice notice = new CreationNotice(data);
         buckets = closeAtStop(archive.openBuckets());
         Peers others = peers.open(region(), this::closeAtStop);
@@ -146,37 +144,7 @@ abstract class EngineCommand extends ServingCommand {
         ReductionMetrics.register(metrics());
         RegionMetrics.register(metrics(), store);
         notice.report(this::note);
-        return withEdition(store, isNewPlace);
-    }
-
-    private ItemStore withEdition(ItemStore store, boolean isNewPlace) {
-        Map<String, String> wanted = postgresql.edition().ofNewDatabase();
-        if (wanted.isEmpty()) {
-            return store;
-        }
-        FoundingStore founding = new FoundingStore(store, wanted, () -> isNewDatabase(isNewPlace), this::note);
-        if (store.capabilities().isEmbedded()) {
-            founding.settle();
-        } else {
-            closeAtStop(founding.settleInBackground());
-        }
-        return founding;
-    }
-
-    /** @param isNewPlace whether this process has started without data */
-    boolean isNewDatabase(boolean isNewPlace) {
-        return isNewPlace;
-    }
-
-    /** A node greets before it can ask its cluster. */
-    @Override
-    final @Nullable String edition(ItemStore store) {
-        EditionOption option = postgresql.edition();
-        if (!store.capabilities().isEmbedded()
-                || (option.value() != null && option.ofNewDatabase().isEmpty())) {
-            return option.value();
-        }
-        return store.databaseSettings("").values().getOrDefault(DatabaseSettings.EDITION, option.value());
+        return store;
     }
 
     @Override

@@ -140,10 +140,7 @@ public final class GatewayCommand implements Callable<Integer> {
     }
 
     private void check() {
-        String wrongEdition = edition.addTo(properties);
-        if (wrongEdition != null) {
-            throw wrongUsage(wrongEdition);
-        } else if (certificates.areHalf()) {
+        if (certificates.areHalf()) {
             throw wrongUsage("give both --tls-cert and --tls-key, or neither");
         } else if (!host.isLoopbackAddress() && withoutAuthentication) {
             throw wrongUsage(

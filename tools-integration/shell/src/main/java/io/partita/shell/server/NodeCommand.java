@@ -331,12 +331,6 @@ public final class NodeCommand extends EngineCommand {
         return started.store();
     }
 
-    /** A new node may join an old cluster, and a founder may restart before the cluster has formed. So a cluster is new until its first table. */
-    @Override
-    boolean isNewDatabase(boolean isNewPlace) {
-        return Objects.requireNonNull(process).catalog().version() == 0;
-    }
-
     private SplitPolicy splits() {
         return SplitPolicy.DEFAULT.withMaxBytes(splitSize).withMaxUnits(splitLoad == 0 ? Long.MAX_VALUE : splitLoad);
     }

@@ -58,10 +58,8 @@ final class PostgresqlOptions {
         if (port == null && (!properties.isEmpty() || allowsLoosening || unitsPerHour != 0)) {
             return "the other options that begin with --pg- need --pg-port";
         }
-        Map<String, String> withEdition = new LinkedHashMap<>(properties);
-        String wrongEdition = edition.addTo(withEdition);
-        if (port == null || wrongEdition != null) {
-            return wrongEdition;
+        if (port == null) {
+            return null;
         } else if (port < 0 || port > 65_535) {
             return "--pg-port must be from 0 to 65535";
         } else if (maxSessions == 0) {
@@ -70,16 +68,11 @@ final class PostgresqlOptions {
             return "--pg-read-units-per-hour takes a number from 0";
         }
         try {
-            // An edition that a database can store must not hide a later ALTER DATABASE.
-            settings = ServerEntrance.settings(edition.ofNewDatabase().isEmpty() ? withEdition : properties);
+            settings = ServerEntrance.settings(properties);
             return null;
         } catch (SQLException wrong) {
             return "--pg-property: " + wrong.getMessage();
         }
-    }
-
-    EditionOption edition() {
-        return edition;
     }
 
     /** Opens the port beside that of a server. Returns null if none was asked for. */
@@ -91,8 +84,7 @@ final class PostgresqlOptions {
                 : PostgresqlListener.open(
                         new InetSocketAddress(options.address().getAddress(), port),
                         new PostgresqlListener.Options(
-                                new ServerEntrance(
-                                        Objects.requireNonNull(server.sessions()), settings, edition.ofNewDatabase()),
+                                new ServerEntrance(Objects.requireNonNull(server.sessions()), settings),
                                 new CostRules(allowsLoosening, unitsPerHour, "--pg-", System::nanoTime),
                                 certificates == null ? null : certificates::secure,
                                 ListenerLimits.DEFAULT));

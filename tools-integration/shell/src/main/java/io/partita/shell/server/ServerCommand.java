@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "For more users: partita user create NAME --policy read-only --data DIR",
             "",
             "Examples:",
-            "  partita server --data ./data --edition 3",
+            "  partita server --data ./data",
             "  partita server --memory --no-auth",
             "  partita server --data ./data --host 0.0.0.0 --tls-cert c.pem --tls-key k.pem",
             "",

@@ -131,12 +131,6 @@ abstract class ServingCommand implements Callable<Integer> {
         return List.of();
     }
 
-    /** The edition for the URL that the greeting shows, or null for none. */
-    @Nullable
-    String edition(ItemStore store) {
-        return null;
-    }
-
     /** Has something closed when the process stops, after all that is opened later. */
     final <T extends AutoCloseable> T closeAtStop(T part) {
         opened.push(part);
@@ -264,7 +258,7 @@ abstract class ServingCommand implements Callable<Integer> {
         opened.push(started);
         List<String> beside = openBeside(started, options.build());
         server = started;
-        greet(output, started.address(), firstUser, edition(store));
+        greet(output, started.address(), firstUser);
         beside.forEach(output::println);
         if (!host.isLoopbackAddress() && !certificates.areGiven()) {
             LOG.log(
@@ -360,7 +354,7 @@ abstract class ServingCommand implements Callable<Integer> {
         return new SignedAuthentication(identities, InstantSource.system(), region, this::doubtOfUsers);
     }
 
-    private void greet(PrintWriter output, InetSocketAddress address, FirstUser firstUser, @Nullable String edition) {
+    private void greet(PrintWriter output, InetSocketAddress address, FirstUser firstUser) {
         String shown = address.getAddress().isAnyLocalAddress() ? "localhost" : host.getHostAddress();
         String hostAndPort = (shown.contains(":") ? "[" + shown + "]" : shown) + ":" + address.getPort();
         String url = (certificates.areGiven() ? "https://" : "http://") + hostAndPort;
@@ -374,9 +368,8 @@ abstract class ServingCommand implements Callable<Integer> {
         }
         output.println("Try: aws dynamodb list-tables --endpoint-url " + url + " --region " + region
                 + (users.isWithoutAuthentication() ? " --no-sign-request" : ""));
-        String properties =
-                (certificates.areGiven() ? "&tls=true" : "") + (edition == null ? "" : "&edition=" + edition);
-        output.println("JDBC: jdbc:partita://" + hostAndPort + properties.replaceFirst("&", "?"));
+
+        output.println("JDBC: jdbc:partita://" + hostAndPort + (certificates.areGiven() ? "?tls=true" : ""));
     }
 
     private synchronized void closeAll() {

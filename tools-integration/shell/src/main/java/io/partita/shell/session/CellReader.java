@@ -43,7 +43,7 @@ public final class CellReader {
         return cells;
     }
 
-    /** The cells, with the driver's text for some kinds. That text follows the dialect and the edition. */
+    /** The cells, with the driver's text for some kinds. That text follows the dialect. */
     List<Cell> driverCells(Set<Cell.Kind> kinds) throws SQLException {
         List<Cell> cells = cells();
         for (int i = 0; i < cells.size(); i++) {

@@ -1,19 +1,17 @@
 package io.partita.shell.session;
 
 import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.older.OlderDump;
 import io.partita.jdbc.open.ConnectionProperty;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** A script whose first line is {@code -- dialect: sql} runs in that dialect, whichever the connection has. Dumps begin so.
- * They name each meaning of edition 3 that they need, and so run in an edition before it. */
+/** A script whose first line is {@code -- dialect: sql} runs in that dialect, whichever the connection has. Dumps begin so. */
 final class ScriptDialect {
     private static final String DIALECT = "sql";
-    private static final String FIRST_LINE = "-- dialect: " + DIALECT;
-    private static final String OF_DUMP = FIRST_LINE + "\n-- A dump of Partita.";
-    private static final int EDITION_OF_DUMPS = 2;
+    private static final String FIRST_LINE = "-- dialect: " + DIALECT + "\n";
 
     /** Runs the statements, and returns whether all succeeded. */
     @FunctionalInterface
@@ -23,34 +21,24 @@ final class ScriptDialect {
 
     private ScriptDialect() {}
 
+    static boolean isOlderDump(BufferedReader script) throws IOException {
+        return begins(script, FIRST_LINE + OlderDump.TITLE);
+    }
+
     static boolean during(BufferedReader script, Connection connection, Statements statements)
             throws IOException, SQLException {
-        if (begins(script, OF_DUMP)
-                && Integer.parseInt(connection.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.EDITION))
-                        > EDITION_OF_DUMPS) {
-            return with(
-                    connection,
-                    ConnectionProperty.EDITION,
-                    String.valueOf(EDITION_OF_DUMPS),
-                    () -> inSql(connection, statements));
-        }
-        return begins(script, FIRST_LINE + "\n") ? inSql(connection, statements) : statements.run();
+        return begins(script, FIRST_LINE) ? inSql(connection, statements) : statements.run();
     }
 
     static boolean inSql(Connection connection, Statements statements) throws IOException, SQLException {
-        return with(connection, ConnectionProperty.DIALECT, DIALECT, statements);
-    }
-
-    private static boolean with(Connection connection, ConnectionProperty property, String value, Statements statements)
-            throws IOException, SQLException {
         PartitaConnection properties = connection.unwrap(PartitaConnection.class);
-        String before = properties.getProperty(property);
-        properties.setProperty(property, value);
+        String before = properties.getProperty(ConnectionProperty.DIALECT);
+        properties.setProperty(ConnectionProperty.DIALECT, DIALECT);
         try {
             return statements.run();
         } finally {
             if (!connection.isClosed()) {
-                properties.setProperty(property, before);
+                properties.setProperty(ConnectionProperty.DIALECT, before);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.partita.shell.session;
 import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.error.Printable;
+import io.partita.jdbc.older.OlderDump;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.parser.script.NestedComments;
 import io.partita.parser.script.ScriptReader;
@@ -53,6 +54,7 @@ public final class Session {
     private @Nullable Supplier<Reader> followingData;
 
     private boolean ended;
+    private boolean isInOlderDump;
 
     /**
      * @param connection is closed if {@code \c} replaces it. The caller closes the last {@link #connection}
@@ -76,12 +78,11 @@ public final class Session {
         return names;
     }
 
-    /** Names the database, and the edition and dialect in force. */
+    /** Names the database, and the dialect in force. */
     public String description() {
         try {
             PartitaConnection own = connection.unwrap(PartitaConnection.class);
-            return "database " + own.getProperty(ConnectionProperty.DATABASE) + ", edition "
-                    + own.getProperty(ConnectionProperty.EDITION) + ", dialect "
+            return "database " + own.getProperty(ConnectionProperty.DATABASE) + ", dialect "
                     + own.getProperty(ConnectionProperty.DIALECT);
         } catch (SQLException closed) {
             return String.valueOf(closed.getMessage());
@@ -112,7 +113,7 @@ public final class Session {
         }
     }
 
-    /** Whether comments nest in the present dialect and edition. A lost connection runs nothing either way. */
+    /** Whether comments nest in the present dialect. A lost connection runs nothing either way. */
     public boolean nestsComments() {
         try {
             return connection.unwrap(PartitaConnection.class).nestsComments();
@@ -143,7 +144,9 @@ public final class Session {
      * @return whether all statements succeeded; without {@link #setContinuing} the first that fails is the last
      */
     public boolean run(BufferedReader script, String name) throws IOException {
-        StatementAssembler assembler = new StatementAssembler(this::nestsComments);
+        boolean wasInOlderDump = isInOlderDump;
+        isInOlderDump = ScriptDialect.isOlderDump(script);
+        StatementAssembler assembler = new StatementAssembler(() -> !isInOlderDump && nestsComments());
         Supplier<Reader> outer = followingData;
         followingData = () -> new CopyLines(script, assembler);
         try {
@@ -152,6 +155,7 @@ public final class Session {
             return complain((name.isEmpty() ? "" : name + ":1: ") + refused.getMessage());
         } finally {
             followingData = outer;
+            isInOlderDump = wasInOlderDump;
         }
     }
 
@@ -185,7 +189,9 @@ public final class Session {
 
     private boolean runStep(ScriptStep step, String place) {
         if (step instanceof ScriptStep.Statement statement) {
-            return runStatement(statement.text(), place);
+            Optional<String> text =
+                    isInOlderDump ? OlderDump.translated(statement.text()) : Optional.of(statement.text());
+            return text.isEmpty() || runStatement(text.get(), place);
         } else if (step instanceof ScriptStep.TooLong) {
             return complain(
                     place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH

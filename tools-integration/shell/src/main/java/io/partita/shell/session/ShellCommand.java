@@ -15,7 +15,7 @@ public enum ShellCommand {
     SEQUENCES("\\ds", "", "the sequences"),
     FUNCTIONS("\\df", "[NAME]", "the functions, or those whose names begin so"),
     DATABASES("\\l", "", "the databases"),
-    CONNECT("\\c", "[DATABASE]", "change the database, or show it with its edition"),
+    CONNECT("\\c", "[DATABASE]", "change the database, or show it with its dialect"),
     EXPANDED("\\x", "[on|off]", "each column on its own line, uncut"),
     FORMAT("\\format", "table|csv|json", "the format of rows"),
     MOST_ROWS("\\maxrows", "NUMBER|off", "how many rows of a long result a table shows"),

@@ -1,7 +1,5 @@
 package io.partita.shell.transfer;
 
-import io.partita.jdbc.PartitaConnection;
-import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.source.ColumnType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,6 +18,9 @@ import java.util.stream.Collectors;
  * @param keys partition key, and sort key if there is one; none for a table that keeps every row
  */
 public record NewTable(String table, List<KeyColumn> keys) {
+    /** The table declares only one of the file's columns, and must take the others too. */
+    private static final String OPEN_COLUMNS = " WITH (columns = 'open')";
+
     private static final Set<ColumnType> KEY_TYPES = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY);
 
     /**
@@ -84,7 +85,7 @@ public record NewTable(String table, List<KeyColumn> keys) {
     /** Makes the table, unless it is there. */
     public void create(Connection connection, KeySample records) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(keys.isEmpty() ? withoutKey(records) + openColumns(connection) : statement());
+            statement.execute(keys.isEmpty() ? withoutKey(records) + OPEN_COLUMNS : statement());
         }
     }
 
@@ -150,12 +151,5 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     private static String typeName(ColumnType type) {
         return type == ColumnType.TEXT ? "STRING" : type.name().toUpperCase(Locale.ROOT);
-    }
-
-    /** The table declares only one of the file's columns, and edition 3 would close it to the others. */
-    private static String openColumns(Connection connection) throws SQLException {
-        int edition =
-                Integer.parseInt(connection.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.EDITION));
-        return edition < 3 ? "" : " WITH (columns = 'open')";
     }
 }

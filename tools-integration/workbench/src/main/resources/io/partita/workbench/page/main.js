@@ -1,7 +1,7 @@
 /** Chooses the view and the theme. A view keeps its state while another one shows. */
 import { post, shareToken, takeToken } from "./common/api.js";
 import { attempt, find } from "./common/dom.js";
-import { showEdition } from "./common/edition.js";
+import { showDialect } from "./common/dialect.js";
 import { rightsOn } from "./common/rights.js";
 import { nestComments } from "./common/script.js";
 import { dataView } from "./data/view.js";
@@ -24,7 +24,7 @@ async function showDatabase() {
   const { url, nestsComments } = await post("about");
   nestComments(nestsComments);
   // If the database is away, the view reports that.
-  await post("defaults").then(showEdition, () => {});
+  await post("defaults").then(showDialect, () => {});
   const { user, mayWrite } = await rightsOn().catch(() => ({ user: "", mayWrite: true }));
   const text = [user, !mayWrite && "read-only"].filter(Boolean).join(" · ");
   Object.assign(find("#user"), { textContent: text, hidden: text === "" });

@@ -126,9 +126,7 @@ public record Databases(ItemStore root, String current) {
 
     /** Gives the default database of a new store its settings, unless another process has just done so. */
     public void found(Map<String, String> settings) {
-        if (!settings.isEmpty()) {
-            mark(DEFAULT, settings);
-        }
+        mark(DEFAULT, settings);
     }
 
     private boolean mark(String name, Map<String, String> settings) {

@@ -383,7 +383,7 @@ public final class TableControl {
                 .filter(Objects::nonNull)
                 .forEach(mark ->
                         values.putAll(DatabaseSettings.in(mark.definition().schema())));
-        return new DatabaseSettings(DatabaseSettings.NEWEST_EDITION, values);
+        return new DatabaseSettings(true, values);
     }
 
     private Table table(String name) {

@@ -12,6 +12,7 @@ import io.partita.planner.bind.expression.UnitArguments;
 import io.partita.planner.bind.view.following.TracedColumn.State;
 import io.partita.planner.bind.view.following.TracedScope.Meaning;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 
 /**
@@ -64,7 +65,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
 
     private String label(Expression expression) {
         if (!(expression instanceof PathExpression path)) {
-            return ColumnLabels.ofText(draft.edits.original(expression.position()));
+            return ColumnDescription.labelOf(draft.edits.original(expression.position()));
         }
         return meanings(path, State.BEFORE).stream()
                 .filter(meaning -> meaning.column() != null && path.steps().size() == (meaning.isQualified() ? 1 : 0))

@@ -47,20 +47,12 @@ public final class FollowingViews {
     }
 
     /** Returns the view after the change, which equals the given one if it needs nothing. */
-    public View follow(View view, boolean reportsRenaming, Consumer<Execution.Warning> warnings) {
+    public View follow(View view, Consumer<Execution.Warning> warnings) {
         Rewritten result = rewrite(view);
         consequences(result)
                 .forEach(text -> warnings.accept(new Execution.Warning(
                         Execution.Warning.VIEW_AFFECTED, "the view \"" + view.name() + "\" " + text)));
-        String name = change.after().name();
-        if (reportsRenaming
-                && !name.equals(change.before().name())
-                && view.tables().contains(change.before().name())) {
-            warnings.accept(new Execution.Warning(
-                    Execution.Warning.VIEW_AFFECTED,
-                    "the view \"" + view.name() + "\" now reads \"" + name
-                            + "\"; if it is to read a new table of the old name, use CREATE OR REPLACE VIEW"));
-        }
+
         return view.rewritten(
                 result.draft().edits.apply(),
                 view.tables().stream()

@@ -3,6 +3,7 @@ package io.partita.planner.bind.view.following;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.StatementFormatter;
+import io.partita.parser.script.TextEdits;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.view.following;
 
+import io.partita.parser.script.TextEdits;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.session.Meaning;

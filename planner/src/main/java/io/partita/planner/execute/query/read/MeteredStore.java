@@ -24,7 +24,6 @@ import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -297,7 +296,7 @@ public final class MeteredStore {
     }
 
     private double spent() {
-        return execution.options().has(Meaning.WHOLE_BUDGETS)
+        return execution.options().dialect().isSql()
                 ? execution.meter().readUnits()
                 : execution.tally().consumed().readUnits();
     }

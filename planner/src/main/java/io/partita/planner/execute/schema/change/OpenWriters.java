@@ -10,9 +10,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.LockHolders;
-import io.partita.planner.model.session.Meaning;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -59,10 +57,10 @@ final class OpenWriters {
     }
 
     /**
-     * Takes the locks of tables before a change. After the lock time-out, edition 1 goes on without them.
+     * Takes the locks of tables before a change.
      *
      * @param meanwhile runs between the attempts
-     * @throws QueryException LOCK_NOT_AVAILABLE
+     * @throws QueryException LOCK_NOT_AVAILABLE after the lock time-out
      */
     void await(List<Lock> tables, Runnable meanwhile) {
         if (outwait(tables, meanwhile)) {
@@ -73,15 +71,11 @@ final class OpenWriters {
                         .map(lock -> '"' + lock.table() + '"')
                         .distinct()
                         .collect(Collectors.joining(" or "));
-        if (context.execution().options().has(Meaning.PATIENT_DEFINITIONS)) {
-            throw new QueryException(
-                    QueryErrorCode.LOCK_NOT_AVAILABLE,
-                    cause + LockHolders.text(context.execution().session(), context.store(), tables)
-                            + "; try again when it has ended, or raise lockTimeout");
-        }
-        context.execution()
-                .warn(Execution.Warning.ofEdition(
-                        "a definition fails after lockTimeout, and not the open transaction that it has waited for"));
+
+        throw new QueryException(
+                QueryErrorCode.LOCK_NOT_AVAILABLE,
+                cause + LockHolders.text(context.execution().session(), context.store(), tables)
+                        + "; try again when it has ended, or raise lockTimeout");
     }
 
     /** Takes locks, and returns false after the lock time-out. */

@@ -11,7 +11,6 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,9 +79,7 @@ public final class RemovalObstacles {
                 locks.addAll(OpenWriters.locks(table, TableRules.NONE));
             }
         }
-        if (context.execution().options().has(Meaning.PATIENT_DEFINITIONS)) {
-            context.writers().await(locks.stream().distinct().toList(), () -> {});
-        }
+        context.writers().await(locks.stream().distinct().toList(), () -> {});
     }
 
     /** The tables whose schema records a drop changes, after the earlier drops of its statement. */

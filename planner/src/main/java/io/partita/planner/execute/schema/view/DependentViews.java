@@ -13,7 +13,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,9 +43,7 @@ public final class DependentViews {
                 : new Dependencies(catalog).readers(SchemaObject.table(plan.table()));
         if (plan.dependents() == Dependents.RESTRICT && !readers.isEmpty()) {
             throw new QueryException(
-                    execution.options().has(Meaning.KEPT_DEPENDENCIES)
-                            ? QueryErrorCode.DEPENDENT_OBJECTS
-                            : QueryErrorCode.INVALID_STATEMENT,
+                    QueryErrorCode.DEPENDENT_OBJECTS,
                     "the view \"" + readers.get(0).name() + "\" reads the table \"" + plan.table()
                             + "\"; CASCADE drops its views too");
         }

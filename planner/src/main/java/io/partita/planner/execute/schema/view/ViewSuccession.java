@@ -17,7 +17,6 @@ import io.partita.planner.model.dependency.Dependencies;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -229,15 +228,13 @@ public final class ViewSuccession {
         return Dependencies.mayRead(table, stored());
     }
 
-    /** A user who may not read the table of views still sees those of her own tables. Before edition 3, she has none here. */
+    /** A user who may not read the table of views still sees those of her own tables.  */
     private List<View> stored() {
         try {
             return new ArrayList<>(ViewTable.read(store).values());
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                return options.has(Meaning.KEPT_DEPENDENCIES)
-                        ? new ArrayList<>(catalog.stored().views().values())
-                        : new ArrayList<>();
+                return new ArrayList<>(catalog.stored().views().values());
             }
             throw failure;
         }

@@ -10,15 +10,14 @@ import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.execute.write.bulk.JobState.Part;
 import io.partita.planner.execute.write.bulk.JobState.Phase;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.older.ViewMarks;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ValueJson;
 import java.util.BitSet;
 import java.util.Collection;
@@ -62,20 +61,14 @@ public final class JobWriter {
     /** Starts or continues the job of a statement, and returns how many items this run has finished. */
     public long run(Plan.BulkWriting plan) {
         requireReversible(plan.writing().write());
-        boolean hasOtherMeaning = plan.writing().write().table().isSqlTable()
-                && execution.options().hasOnSqlTables(Meaning.MATCHED_TYPES);
-        String signature = JobShape.digest(plan.statement()
-                + (hasOtherMeaning ? View.markOf(Meaning.EDITION_OF_SQL_TABLES) : "")
-                + target.context().arguments().values().stream()
-                        .map(value -> value == null ? "" : value.type() + ValueJson.of(value))
-                        .toList());
+        String signature = signature(plan, plan.writing().write().table().isSqlTable() ? ViewMarks.THIRD : "");
         state = stored.state().orElseGet(stored::create);
         boolean isResumed = state.phase() != Phase.PREPARING;
-        if (isResumed && !state.text(Part.SIGNATURE).equals(signature)) {
+        if (isResumed && !List.of(signature, signature(plan, "")).contains(state.text(Part.SIGNATURE))) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_OBJECT,
                     "the job " + stored.job()
-                            + " belongs to another statement, other parameters or another edition; repeat the one that SHOW JOBS shows, or choose another name");
+                            + " belongs to another statement or other parameters; repeat the one that SHOW JOBS shows, or choose another name");
         } else if (isUndo()) {
             throw wrongState("was undone; drop it, or choose another name");
         } else if (state.phase() == Phase.DONE) {
@@ -92,6 +85,15 @@ public final class JobWriter {
             prepareWithinBudget(plan.writing().write());
         }
         return writeAll(isResumed);
+    }
+
+    /** @param mark is that of edition 3 on a SQL table, as in release 0.6.0. A job that was begun in an older edition has none */
+    private String signature(Plan.BulkWriting plan, String mark) {
+        return JobShape.digest(plan.statement()
+                + mark
+                + target.context().arguments().values().stream()
+                        .map(value -> value == null ? "" : value.type() + ValueJson.of(value))
+                        .toList());
     }
 
     private void prepareWithinBudget(WritePlan write) {

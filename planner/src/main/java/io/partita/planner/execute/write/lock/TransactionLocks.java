@@ -482,21 +482,6 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         return ofTables.stream().map(Lock::table).collect(Collectors.toSet());
     }
 
-    /** Whether it has a lock of a table or an advisory lock. */
-    public boolean hasExplicit() {
-        return !ofTables.isEmpty() || recorded.stream().anyMatch(TransactionLocks::isAdvisory);
-    }
-
-    /** Ends all other locks. */
-    public void keepExplicit() {
-        releaseSince(0, lock -> !ofTables.contains(lock));
-        for (Lock lock : List.copyOf(recorded)) {
-            if (lock.key() != null && !isAdvisory(lock)) {
-                releaseRecorded(lock);
-            }
-        }
-    }
-
     private static boolean isAdvisory(Lock lock) {
         return lock.key() != null && lock.table().equals(SystemTable.ROW_LOCKS.tableName());
     }

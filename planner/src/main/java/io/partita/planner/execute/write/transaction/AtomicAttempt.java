@@ -70,7 +70,7 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         if (work.extent() != Extent.PART) {
             transaction.limitTo(options.transactions().limit(store.capabilities()), options.maxIntermediateBytes());
         }
-        if (work.extent() == Extent.WHOLE && options.draftsDefinitions(store.capabilities())) {
+        if (work.extent() == Extent.WHOLE && options.allowsDrafts(store.capabilities())) {
             transaction.limitHeap(options);
         }
         return new AtomicAttempt(transactions, transaction, store, work, contention, execution);

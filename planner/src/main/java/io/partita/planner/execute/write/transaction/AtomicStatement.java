@@ -249,8 +249,9 @@ public final class AtomicStatement {
                             cause)
                     : TransactionRefusals.indivisible(
                             excess,
-                            (setting() == AtomicStatements.ALWAYS ? "atomicStatements=always" : "edition 2")
-                                    + " allows no parts",
+                            setting() == AtomicStatements.ALWAYS
+                                    ? "atomicStatements=always allows no parts"
+                                    : "a statement is atomic",
                             execution
                                             .options()
                                             .allowsDrafts(transactions.store().capabilities())

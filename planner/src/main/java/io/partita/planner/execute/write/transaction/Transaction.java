@@ -778,13 +778,6 @@ public final class Transaction implements TableQueue.Waiter {
         return locks;
     }
 
-    /** Passes its locks to a transaction that has none yet. Its own commit then ends no lock. */
-    public void passLocksTo(Transaction next) {
-        locks().checkAll();
-        next.locks = locks;
-        locks = null;
-    }
-
     /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */
     public void beginWrite(Execution execution) {
         if (execution.options().transactions().locksWrites()) {

@@ -105,7 +105,9 @@ final class LeasesTest {
             sql.apply(query).execute(List.of(), execution, transaction);
             sql.apply("UPDATE jobs SET n = 1 WHERE id = 1").execute(List.of(), execution);
 
-            assertThat(execution.warnings()).singleElement().asString().contains("01P14", "not authorized");
+            assertThat(execution.warnings())
+                    .hasSize(2)
+                    .allSatisfy(warning -> assertThat(warning.toString()).contains("01P14", "not authorized"));
             assertThatThrownBy(() -> engine.send(transaction.end("token"), SessionOptions.DEFAULT))
                     .hasMessageContaining("was changed by another");
         }

@@ -40,6 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A write of several rows with autocommit, when its commit meets other writers, limits and failures. */
 final class AtomicStatementTest {
     private static final SessionOptions AUTO = options(TransactionOptions.AtomicStatements.AUTO);
+    /** Only a statement that cannot go on in a draft is written in parts. */
+    private static final SessionOptions IN_PARTS = SessionOptions.DEFAULT.withTransactions(new TransactionOptions(
+            true, TransactionOptions.AtomicStatements.TRUE, Duration.ofSeconds(1), Duration.ofHours(1)));
+
     private static final String DOUBLE = "UPDATE items SET n = n * 2 WHERE p = 'a'";
 
     private final Bench bench = Bench.withTable();
@@ -193,24 +197,30 @@ final class AtomicStatementTest {
     }
 
     @Test
-    void rowsThatOutgrowTheMemoryAreWrittenInPartsAndCountedWhenOneFails() {
-        execution = Execution.of(AUTO.withMaxIntermediateBytes(100_000));
+    void rowsThatOutgrowACommitAreLeftToADraftOrWrittenInPartsAndCountedWhenOneFails() {
         String insert = IntStream.range(0, 1_200)
                 .mapToObj(i -> "('b', " + i + ")")
                 .collect(Collectors.joining(", ", "INSERT INTO items (p, s) VALUES ", ", ('a', 1)"));
+        execution = Execution.of(AUTO.withMaxIntermediateBytes(100_000));
+        assertThatThrownBy(() -> count(insert)).hasMessageContainingAll("too large", "maxIntermediateBytes");
+        assertThat(bench.store().count("items", null, true)).hasValue(2);
+
+        execution = Execution.of(IN_PARTS);
         assertThatThrownBy(() -> count(insert)).hasMessageEndingWith("(row 1201 of 1201; 1200 rows were written)");
-        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "maxIntermediateBytes");
+        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "101 items");
         assertThat(bench.store().count("items", null, true)).hasValue(1_202);
     }
 
     @Test
-    void smallWritesOfTooManyLargeItemsAreWrittenInParts() {
+    void smallWritesOfTooManyLargeItemsAreLeftToADraft() {
         for (int i = 0; i < 170; i++) {
             bench.put(item("p", "large", "s", i, "text", "x".repeat(400_000)));
         }
-        assertThat(count("DELETE FROM items WHERE p = 'large'")).isEqualTo(170);
-        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "67108864");
-        assertThat(bench.store().count("items", null, true)).hasValue(2);
+        QueryException refusal =
+                catchThrowableOfType(QueryException.class, () -> count("DELETE FROM items WHERE p = 'large'"));
+        assertThat(refusal.code()).isEqualTo(QueryErrorCode.TRANSACTION_TOO_LARGE);
+        assertThat(refusal).hasMessageContaining("67108864");
+        assertThat(bench.store().count("items", null, true)).hasValue(172);
     }
 
     @Test

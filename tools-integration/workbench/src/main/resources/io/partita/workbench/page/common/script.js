@@ -5,7 +5,7 @@ const TOKEN =
 
 let commentsNest = false;
 
-/** Follows the dialect and the edition of the database. @param {boolean} nest */
+/** Follows the dialect of the database. @param {boolean} nest */
 export function nestComments(nest) {
   commentsNest = nest;
 }

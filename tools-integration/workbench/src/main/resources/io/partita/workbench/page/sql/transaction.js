@@ -1,7 +1,7 @@
 /** Shows the open transaction of the view SQL, and ends it. */
 import { post, run } from "../common/api.js";
 import { button, el, find, message, reason } from "../common/dom.js";
-import { showEdition } from "../common/edition.js";
+import { showDialect } from "../common/dialect.js";
 
 /** @param {() => Promise<string>} session @param {(messages: HTMLElement[]) => void} onEnd */
 export function transactionBar(session, onEnd) {
@@ -17,7 +17,7 @@ export function transactionBar(session, onEnd) {
   async function refresh() {
     const state = await post("session", { session: await session() });
     const { isInTransaction } = state;
-    showEdition(state);
+    showDialect(state);
     element.hidden = !isInTransaction;
     find('nav [href="#sql"]').classList.toggle("pending", isInTransaction);
   }

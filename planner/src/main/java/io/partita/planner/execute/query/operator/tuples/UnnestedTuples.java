@@ -84,7 +84,6 @@ public final class UnnestedTuples implements Cursor<Row> {
             return Collections.emptyIterator();
         }
         return switch (rule) {
-            case OF_FIRST_EDITION -> elements(value);
             case MEMBERS ->
                 RangedValue.members(value).entrySet().stream()
                         .map(UnnestedTuples::named)

@@ -1,4 +1,4 @@
-package io.partita.planner.bind.view.following;
+package io.partita.parser.script;
 
 import io.partita.parser.syntax.Position;
 import java.util.Comparator;
@@ -6,48 +6,48 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Changes to a text, which refer to its original positions and do not overlap. A repeated change counts once. */
-final class TextEdits {
+public final class TextEdits {
     private final String text;
     private final NavigableMap<Range, String> edits =
             new TreeMap<>(Comparator.comparingInt(Range::begin).thenComparingInt(Range::end));
 
     private record Range(int begin, int end) {}
 
-    TextEdits(String text) {
+    public TextEdits(String text) {
         this.text = text;
     }
 
-    static int end(Position position) {
+    public static int end(Position position) {
         return position.offset() + position.length();
     }
 
-    String original() {
+    public String original() {
         return text;
     }
 
-    String original(Position position) {
+    public String original(Position position) {
         return text.substring(position.offset(), end(position));
     }
 
-    void replace(int begin, int end, String replacement) {
+    public void replace(int begin, int end, String replacement) {
         edits.put(new Range(begin, end), replacement);
     }
 
-    void replace(Position position, String replacement) {
+    public void replace(Position position, String replacement) {
         replace(position.offset(), end(position), replacement);
     }
 
-    void append(Position position, String addition) {
+    public void append(Position position, String addition) {
         replace(end(position), end(position), addition);
     }
 
-    boolean touch(Position position) {
+    public boolean touch(Position position) {
         Range first = edits.ceilingKey(new Range(position.offset(), 0));
         return first != null && first.begin() < end(position);
     }
 
     /** The changed text. A quoted name needs no spaces around it, and the word in its place may. */
-    String apply() {
+    public String apply() {
         StringBuilder changed = new StringBuilder(text);
         edits.descendingMap().forEach((range, replacement) -> {
             changed.replace(range.begin(), range.end(), replacement);

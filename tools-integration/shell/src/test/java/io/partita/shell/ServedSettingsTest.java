@@ -1,15 +1,14 @@
 package io.partita.shell;
 
-import static io.partita.shell.EditionClients.FILL;
-import static io.partita.shell.EditionClients.IN_FORCE;
-import static io.partita.shell.EditionClients.UNDONE;
-import static io.partita.shell.EditionClients.answer;
-import static io.partita.shell.EditionClients.psql;
-import static io.partita.shell.EditionClients.releasedShell;
-import static io.partita.shell.EditionClients.run;
-import static io.partita.shell.EditionClients.succeed;
+import static io.partita.shell.Clients.FILL;
+import static io.partita.shell.Clients.IN_FORCE;
+import static io.partita.shell.Clients.UNDONE;
+import static io.partita.shell.Clients.answer;
+import static io.partita.shell.Clients.psql;
+import static io.partita.shell.Clients.releasedShell;
+import static io.partita.shell.Clients.run;
+import static io.partita.shell.Clients.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.tck.fixtures.Eventually;
@@ -36,10 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The edition of a database behind servers, nodes and gateways, also beside release 0.5.0. */
+/** The settings of a database behind servers, nodes and gateways, also beside the last release. */
 @Tag("ci")
 @Timeout(600)
-class ServedEditionTest {
+class ServedSettingsTest {
     @TempDir
     private Path folder;
 
@@ -69,19 +68,20 @@ class ServedEditionTest {
     @Tag("postgresql")
     void everyClientOfAProgramsDirectoryRollsBackATruncate() throws Exception {
         Path data = folder.resolve("data");
-        run("jdbc:partita:file:" + data + "?edition=3", FILL);
-        assertThat(EditionClients.workbench(data, UNDONE)).contains("\"edition\":\"3\"");
+        run("jdbc:partita:file:" + data, FILL);
+        assertThat(Clients.workbench(data, UNDONE)).contains("\"dialect\":\"sql\"");
         String url = start("server", "--data=" + data, "--no-auth", "--pg-port=" + port)
                 .awaitReady()
                 .url();
-        awaitLog(url + "?edition=3");
+        awaitLog("JDBC: " + url);
         assertThat(answer(url + "?execution=server", UNDONE)).isEqualTo("2");
         assertThat(answer(url + "?execution=driver", UNDONE)).isEqualTo("2");
         assertThat(psql(port, UNDONE)).isEqualTo("2");
         assertThat(psql(port, "ALTER DATABASE partita SET timezone = 'Asia/Tokyo'"))
                 .isEmpty();
-        assertThat(psql(port, "SET partita.edition = 1; RESET ALL; SHOW partita.edition; SHOW timezone"))
+        assertThat(psql(port, "SET partita.edition = 3; RESET ALL; SHOW partita.edition; SHOW timezone"))
                 .isEqualTo("3\nAsia/Tokyo");
+        assertThat(psql(port, "SET partita.edition = 2")).contains("edition 2 is gone");
         assertThat(HttpClient.newHttpClient()
                         .send(
                                 HttpRequest.newBuilder(URI.create(url.replace("jdbc:partita", "http")))
@@ -95,7 +95,7 @@ class ServedEditionTest {
                 .doesNotContain("partita_database");
 
         int ofGateway = FreePorts.one();
-        Process gateway = EditionClients.command(
+        Process gateway = Clients.command(
                         System.getProperty("java.class.path"), "gateway", url, "--no-auth", "--port=" + ofGateway)
                 .start();
         try {
@@ -108,7 +108,7 @@ class ServedEditionTest {
     }
 
     @Test
-    void threeNodesAgreeOnTheEdition() throws Exception {
+    void threeNodesAgreeOnTheDialect() throws Exception {
         List<String> addresses = Stream.generate(() -> "127.0.0.1:" + FreePorts.consecutive(2))
                 .limit(3)
                 .toList();
@@ -128,25 +128,9 @@ class ServedEditionTest {
         }
         run(urls.get(0), FILL + "; CREATE DATABASE shop; ALTER DATABASE shop SET dialect = postgresql");
         for (String url : urls) {
-            assertThat(answer(url + "&database=shop", IN_FORCE)).isEqualTo("3 postgresql");
+            assertThat(answer(url + "&database=shop", IN_FORCE)).isEqualTo("postgresql");
             assertThat(answer(url, UNDONE)).isEqualTo("2");
         }
-        assertThat(folder.resolve("log")).content().doesNotContain("ALTER DATABASE");
-    }
-
-    @Test
-    void theOptionLeavesAnOlderDirectoryAndNamesTheCure() throws Exception {
-        Path data = folder.resolve("data");
-        run("jdbc:partita:file:" + data, FILL);
-        String url = start("server", "--data=" + data, "--no-auth", "--edition=3", "--pg-port=" + port)
-                .awaitReady()
-                .url();
-        String ofPort = "jdbc:postgresql://127.0.0.1:" + port + "/partita";
-        awaitLog("ALTER DATABASE partita SET edition = 3");
-        assertThat(answer(ofPort, IN_FORCE)).isEqualTo("3 postgresql");
-        assertThat(answer(url, IN_FORCE + "; ALTER DATABASE partita SET edition = 2"))
-                .isEqualTo("1 sql");
-        assertThat(answer(ofPort, IN_FORCE)).isEqualTo("2 postgresql");
     }
 
     /** Creates a user with actions on some tables, and returns the properties that sign her in. */
@@ -164,58 +148,63 @@ class ServedEditionTest {
     }
 
     @Test
-    void everyUserGetsTheEditionAndOnlyAnAdministratorChangesIt() throws Exception {
+    void everyUserGetsTheSettingsAndOnlyAnAdministratorChangesThem() throws Exception {
         String reader = user("reader", "GetItem", "t");
         String writer = user("writer", "*Item, Scan, DescribeTable", "*");
         String creator = user("creator", "CreateTable, DescribeTable", "partita_db.*");
         String owner = user("owner", "*", "partita_db.driver.*");
-        String url = start("server", "--data=" + folder.resolve("data"), "--edition=3", "--pg-port=" + port)
+        String url = start("server", "--data=" + folder.resolve("data"), "--pg-port=" + port)
                 .awaitReady()
                 .url();
-        String change = IN_FORCE + "; ALTER DATABASE partita SET edition = 1";
+        String change = IN_FORCE + "; ALTER DATABASE partita SET dialect = postgresql";
         assertThat(answer("jdbc:postgresql://127.0.0.1:" + port + "/partita" + reader, change))
-                .startsWith("3 postgresql 42501");
+                .startsWith("postgresql 42501");
         for (String execution : List.of("server", "driver")) {
             for (String user : List.of(reader, writer, creator, owner)) {
                 assertThat(answer(url + user + "&execution=" + execution, change))
-                        .startsWith("3 sql ")
+                        .startsWith("sql ")
                         .contains("needs an administrator");
             }
             run(
                     url + creator + "&execution=" + execution,
-                    "CREATE DATABASE " + execution + "; ALTER DATABASE IF EMPTY SET edition = 1");
+                    "CREATE DATABASE " + execution + "; ALTER DATABASE IF EMPTY SET dialect = postgresql");
         }
-        assertThat(answer(url + owner + "&database=driver", IN_FORCE + "; ALTER DATABASE driver SET edition = 2"))
-                .isEqualTo("3 sql");
-        assertThat(answer(url + owner + "&database=driver", IN_FORCE)).isEqualTo("2 sql");
+        assertThat(answer(
+                        url + owner + "&database=driver",
+                        IN_FORCE + "; ALTER DATABASE driver SET dialect = postgresql"))
+                .isEqualTo("sql");
+        assertThat(answer(url + owner + "&database=driver", IN_FORCE)).isEqualTo("postgresql");
     }
 
     @Test
-    void releasedProgramsKeepTheirAnswers() throws Exception {
-        String old = startOf(ReleasedJar.of("0.5.0"), "server", "--memory", "--no-auth")
-                .awaitReady()
-                .url();
-        String url = start("server", "--memory", "--no-auth", "--edition=3")
-                .awaitReady()
-                .url();
-        String script = """
-                CREATE TABLE t (id INT, active SMALLINT, fee DECIMAL(6, 2)); INSERT INTO t VALUES (1, 1, 2.50), (2, 0, 10);
-                UPDATE t SET actve = 0 WHERE id = 1; SELECT 'EUR ' || fee AS fee FROM t WHERE active <> TRUE ORDER BY id; INSERT INTO t VALUES (1, 1, 1);
-                %s; DROP TABLE t; SHOW TABLES; CREATE DATABASE IF NOT EXISTS made""".formatted(UNDONE);
-        for (String properties : List.of("", "?edition=2", "?edition=2&database=made", "?execution=driver")) {
-            assertThat(results(releasedShell(url + properties, script)))
-                    .contains("\"EUR 2.5\"")
-                    .isEqualTo(results(releasedShell(old + properties, script)));
+    void aDriverOfTheLastReleaseFollowsTheServerOrIsRefused() throws Exception {
+        String url = start("server", "--memory", "--no-auth").awaitReady().url();
+        run(url, FILL);
+        for (String properties : List.of("", "?edition=3", "?execution=driver")) {
+            assertThat(results(releasedShell(url + properties, UNDONE + "; SHOW edition")))
+                    .containsSubsequence("n", "2", "\"3\"");
         }
-        assertThat(answer(url + "?database=made", IN_FORCE)).isEqualTo("1 sql");
+        for (String properties : List.of("?edition=1", "?edition=2")) {
+            assertThat(releasedShell(url + properties + "&execution=server", "DELETE FROM t WHERE id <> TRUE"))
+                    .contains("22023", "remove the setting", "CHANGELOG.md");
+        }
+        assertThat(answer(url, "SELECT COUNT(*) FROM t")).isEqualTo("2");
+    }
 
-        assertThatThrownBy(() -> answer(old + "?edition=3", IN_FORCE)).hasMessageContaining("has no edition 3");
-        assertThat(answer(old + "?edition=2&execution=server", "SELECT 1; SET edition = 3"))
-                .startsWith("1 ")
-                .contains("has no edition 3");
-        assertThat(answer(old + "?edition=3&execution=driver", IN_FORCE + "; ALTER DATABASE partita SET edition = 3"))
-                .startsWith("3 sql")
-                .contains("0.6.0 or later");
+    @Test
+    void aServerOfTheLastReleaseGivesThisDriverTheOneMeaning() throws Exception {
+        String url = startOf(ReleasedJar.of(ReleasedJar.LAST), "server", "--memory", "--no-auth")
+                .awaitReady()
+                .url();
+        run(url, FILL);
+        String views =
+                "CREATE TEMPORARY VIEW own AS SELECT (SELECT VALUE id FROM t WHERE id = 1) AS v; SELECT v FROM own;"
+                        + " CREATE OR REPLACE VIEW kept AS SELECT (SELECT VALUE id FROM t WHERE id = 2) AS v; SELECT v FROM kept";
+        for (String execution : List.of("server", "driver")) {
+            assertThat(answer(url + "?execution=" + execution, UNDONE + ";" + views))
+                    .isEqualTo("2 [1] [2]");
+        }
+        assertThat(results(releasedShell(url, "SELECT v FROM kept"))).containsExactly("v", "\"[2]\"");
     }
 
     /** The texts of messages may change, and a newer server may warn of more. */
@@ -227,19 +216,20 @@ class ServedEditionTest {
     }
 
     @Test
-    void theReleaseOpensADirectoryOfEditionThreeInItsOwnEdition() throws Exception {
+    void theLastReleaseOpensANewDirectoryWithTheOneMeaning() throws Exception {
         String url = "jdbc:partita:file:" + folder.resolve("data");
-        run(url + "?edition=3", FILL);
-        assertThat(results(releasedShell(url, UNDONE))).containsExactly("n", "0");
-        assertThat(answer(url, IN_FORCE)).isEqualTo("3 sql");
+        run(url, FILL);
+        assertThat(results(releasedShell(url, UNDONE))).containsExactly("n", "2");
     }
 
     @Test
     void atAmazonOnlyTheUrlCounts() throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, true)) {
-            run(amazon.url() + "&edition=3", "ALTER DATABASE IF EMPTY SET edition = 3; CREATE DATABASE shop");
-            assertThat(answer(amazon.url() + "&database=shop", IN_FORCE + "; ALTER DATABASE shop SET edition = 3"))
-                    .startsWith("1 sql")
+            run(amazon.url(), "ALTER DATABASE IF EMPTY SET dialect = postgresql; CREATE DATABASE shop");
+            assertThat(answer(
+                            amazon.url() + "&database=shop",
+                            IN_FORCE + "; ALTER DATABASE shop SET dialect = postgresql"))
+                    .startsWith("sql")
                     .contains("in the URL");
         }
     }

@@ -19,16 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The clients with which tests ask a database for its edition. */
-final class EditionClients {
+/** The clients with which tests ask a database for its settings. */
+final class Clients {
     static final String FILL = "CREATE TABLE t (id INT PRIMARY KEY); INSERT INTO t VALUES (1), (2)";
 
-    /** Answers 0 in edition 1, where the rows are lost. */
+    /** Answers 2, because the rollback brings the rows back. */
     static final String UNDONE = "BEGIN; TRUNCATE t; ROLLBACK; SELECT COUNT(*) AS n FROM t";
 
-    static final String IN_FORCE = "SHOW edition; SHOW dialect";
+    static final String IN_FORCE = "SHOW dialect";
 
-    private EditionClients() {}
+    private Clients() {}
 
     /** Runs statements on a new connection, and joins the first values of their rows. A failure ends the answer with its SQLSTATE. */
     static String answer(String url, String script) throws SQLException {
@@ -66,7 +66,8 @@ final class EditionClients {
     }
 
     static String releasedShell(String database, String script) throws IOException, InterruptedException {
-        return output(command(ReleasedJar.of("0.5.0"), "sql", database, "--format=csv", "--continue", "-e", script));
+        return output(
+                command(ReleasedJar.of(ReleasedJar.LAST), "sql", database, "--format=csv", "--continue", "-e", script));
     }
 
     private static String output(ProcessBuilder command) throws IOException, InterruptedException {

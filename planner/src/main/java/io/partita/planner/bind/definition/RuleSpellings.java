@@ -1,0 +1,43 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.expression.ColumnScope;
+import io.partita.planner.bind.expression.StoredExpressions;
+import io.partita.planner.model.catalog.RuleSpelling;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.Domain;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Spells stored expressions for a statement in one dialect. Each is tried with the binder that such a statement would give it. */
+public record RuleSpellings(SqlCatalog catalog, SessionOptions.Dialect dialect) {
+    public RuleSpelling of(SqlTable table) {
+        return of(() -> new TableDraft(binding(""), table));
+    }
+
+    public RuleSpelling of(Domain domain) {
+        return of(() -> new DomainDraft(domain, binding("")).table());
+    }
+
+    private RuleSpelling of(Supplier<TableDraft> drafts) {
+        return new RuleSpelling(text -> written(text, false, null), text -> {
+            TableDraft draft = drafts.get();
+            return written(text, !draft.isSqlTable(), draft.scope());
+        });
+    }
+
+    private String written(String text, boolean hasDocumentRules, @Nullable ColumnScope scope) {
+        return new StoredExpressions(binding(RuleText.SELECT + text).withDocumentRules(hasDocumentRules), scope)
+                .written(text);
+    }
+
+    private Binding binding(String text) {
+        return new Binding(
+                text, catalog, SessionOptions.DEFAULT.withDialect(dialect), new ParameterSlots(), Literals.FIXED);
+    }
+}

@@ -1,0 +1,51 @@
+package io.partita.planner.model.session;
+
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.Locale;
+import java.util.Map;
+
+/** The settings and values that are gone, each with its cure. A program that names one must fail, because it would get another meaning. */
+public final class RemovedSettings {
+    /** The only edition. Programs may still name it. */
+    public static final String EDITION = "3";
+
+    private static final Map<String, String> CURES =
+            Map.of("manner", "the setting manner is gone; give its value to the property dialect");
+
+    private RemovedSettings() {}
+
+    public static boolean has(String name) {
+        return CURES.containsKey(name);
+    }
+
+    /** @throws QueryException INVALID_VALUE if the setting is gone, with or without the prefix of properties */
+    public static void refuse(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        String cure =
+                CURES.get(lower.startsWith(Setting.PROPERTY) ? lower.substring(Setting.PROPERTY.length()) : lower);
+        if (cure != null) {
+            throw new QueryException(QueryErrorCode.INVALID_VALUE, cure);
+        }
+    }
+
+    /** @throws QueryException INVALID_VALUE for any edition but the only one */
+    public static void requireEdition(String value) {
+        String edition = value.strip();
+        if (edition.equals("1") || edition.equals("2")) {
+            throw formerEdition("edition " + edition);
+        } else if (!edition.equals(EDITION)) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "there is no edition '" + value + "'; remove the setting");
+        }
+    }
+
+    /** @param edition the words for it that begin the message */
+    public static QueryException formerEdition(String edition) {
+        return new QueryException(
+                QueryErrorCode.INVALID_VALUE,
+                edition + " is gone, and statements have the meaning of edition 3; remove the setting."
+                        + " To try a program first, run it on release 0.6.0 after ALTER DATABASE partita SET edition = 3;"
+                        + " see the upgrade steps of 0.7.0 in CHANGELOG.md. An older dump loads with 'partita sql -f'");
+    }
+}

@@ -1,0 +1,94 @@
+-- dialect: sql
+-- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE
+
+ALTER DATABASE IF EMPTY SET edition = 3;
+
+ALTER DATABASE IF EMPTY SET dialect = 'sql';
+
+SET edition = 2;
+
+CREATE TYPE "mood" AS ENUM ('calm', 'keen');
+
+CREATE DOMAIN "price" AS DECIMAL(6, 2) DEFAULT 1.50;
+
+CREATE TABLE fees (
+    id INT,
+    zip VARCHAR(9),
+    fee DECIMAL(6, 2),
+    n INT,
+    marks /* postgresql */ INT[] DEFAULT [1.5, 7],
+    paid TIMESTAMP DEFAULT '2024-05-01 09:30:00',
+    since VARCHAR(30) DEFAULT CAST(TIMESTAMP '2024-05-01 09:30:00' AS VARCHAR),
+    label VARCHAR(20) GENERATED ALWAYS AS (POSTGRESQL('EUR ' || fee)) STORED,
+    square NUMBER GENERATED ALWAYS AS (POSTGRESQL(n * n)) STORED,
+    shown VARCHAR(40) GENERATED ALWAYS AS (POSTGRESQL('at ' || paid)) STORED,
+    deposit "price" DEFAULT 1.50,
+    state "mood" DEFAULT 'calm',
+    PRIMARY KEY (id),
+    INDEX by_text ((POSTGRESQL(CAST(fee AS VARCHAR)))),
+    INDEX by_lower ((LOWER(zip)))
+) WITH (columns = 'closed', constraints = 'always');
+
+CREATE TABLE orders (
+    id INT PARTITION KEY,
+    fee DECIMAL(6, 2),
+    label VARCHAR(20) GENERATED ALWAYS AS ('EUR ' || fee) STORED
+);
+
+INSERT /*+ STORED */ INTO fees (id, zip, fee, n, marks, paid, since, deposit, state) VALUES
+(1, '4711', 2.5, 3, [10, 20], '2024-05-01T09:30:00', '2024-05-01T09:30:00', 1.5, 'calm'),
+(2, '8000', 1, 4, [11, 30], '2024-05-01T09:30:00', '2024-05-01T09:30:00', 1.5, 'calm');
+
+INSERT /*+ STORED */ INTO orders VALUE [
+{'id': 1, 'fee': 2.5, 'box': {'k': 'v'}, 'grid': [[1, 2], [3]], 'lines': [{'n': 2, 'sku': 'a'}, {'n': 3, 'sku': 'b'}], 'x': 'own'},
+{'id': 2, 'box': {'k': 'w'}, 'lines': 'none'}];
+
+-- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.
+
+ALTER DOMAIN "price" ADD CONSTRAINT short_price CHECK (POSTGRESQL(LENGTH('' || value) <= 4)) NOT VALID;
+
+CREATE UNIQUE INDEX by_mark ON fees ((POSTGRESQL(CAST(marks[1] AS INT))));
+
+CREATE UNIQUE INDEX by_zip ON fees (zip) WHERE POSTGRESQL('' || fee = '2.5');
+
+ALTER TABLE fees ADD CONSTRAINT short_fee CHECK (POSTGRESQL(LENGTH('' || fee) <= 4)) NOT VALID;
+
+ALTER TABLE fees ADD CONSTRAINT plain CHECK (n > 0) NOT VALID;
+
+CREATE VIEW everything AS SELECT id, zip, fee, n, marks, paid, since, label, square, shown, deposit, state FROM fees;
+
+CREATE VIEW from_values AS /* edition 2 */ SELECT * FROM (SELECT VALUE n FROM fees) AS d;
+
+CREATE VIEW if_values AS /* edition 2 */ SELECT id FROM orders o WHERE EXISTS (SELECT VALUE b FROM o.box b WHERE b = 'v');
+
+CREATE VIEW in_values AS SELECT id FROM orders WHERE id IN (SELECT VALUE id FROM fees WHERE n = 3);
+
+CREATE VIEW of_grid AS /* edition 2 */ SELECT o.id, c FROM orders o, o.grid[0] c;
+
+CREATE VIEW of_lines AS /* edition 2 */ SELECT o.id, l FROM orders o LEFT JOIN o.lines AS l ON TRUE;
+
+CREATE VIEW of_map AS /* edition 2 */ SELECT o.id, b FROM orders o, o.box AS b;
+
+CREATE VIEW of_name AS /* edition 2 */ SELECT o.id, b FROM orders o, o['box'] b;
+
+CREATE VIEW one_value AS /* edition 2 */ SELECT id, (SELECT VALUE f.n FROM fees f WHERE f.id = 2) AS other FROM orders;
+
+CREATE VIEW shown AS /* edition 3 */ SELECT id, 'EUR ' || fee AS price, marks[1] AS mark FROM fees;
+
+CREATE VIEW over_shown AS SELECT price || '!' AS loud FROM shown WHERE id = 1;
+
+CREATE VIEW plain AS SELECT id, zip FROM fees WHERE n > 3;
+
+CREATE VIEW starred AS /* edition 2 */ SELECT o.id, x.* FROM orders o, o.lines AS x AT place;
+
+CREATE VIEW starred_unnest AS /* edition 2 */ SELECT o.id, lines.* FROM orders o, UNNEST(o.lines);
+
+CREATE VIEW summed AS SELECT COLL_SUM((SELECT VALUE n FROM fees)) AS total, ARRAY(SELECT VALUE id FROM fees ORDER BY id) AS ids;
+
+CREATE VIEW united AS /* edition 2 */ SELECT (SELECT VALUE 1 UNION SELECT VALUE 1) AS one;
+
+CREATE VIEW unnamed AS /* edition 2 */ SELECT (SELECT VALUE MAX(n) FROM fees), (SELECT DISTINCT VALUE(1) FROM fees) AS one;
+
+RESET edition;
+
+-- End of the dump.

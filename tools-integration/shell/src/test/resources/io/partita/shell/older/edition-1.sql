@@ -1,0 +1,1 @@
+CREATE VIEW remarked AS SELECT id /* a /* b */, n FROM fees;

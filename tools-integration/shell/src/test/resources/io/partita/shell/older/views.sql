@@ -1,0 +1,17 @@
+CREATE VIEW plain AS SELECT id, zip FROM fees WHERE n > 3;
+CREATE VIEW shown AS SELECT id, 'EUR ' || fee AS price, marks[1] AS mark FROM fees;
+CREATE VIEW over_shown AS SELECT price || '!' AS loud FROM shown WHERE id = 1;
+CREATE VIEW everything AS SELECT * FROM fees;
+CREATE VIEW one_value AS SELECT id, (SELECT VALUE f.n FROM fees f WHERE f.id = 2) AS other FROM orders;
+CREATE VIEW unnamed AS SELECT (SELECT VALUE MAX(n) FROM fees), (SELECT DISTINCT VALUE(1) FROM fees) AS one;
+CREATE VIEW united AS SELECT (SELECT VALUE 1 UNION SELECT VALUE 1) AS one;
+CREATE VIEW in_values AS SELECT id FROM orders WHERE id IN (SELECT VALUE id FROM fees WHERE n = 3);
+CREATE VIEW if_values AS SELECT id FROM orders o WHERE EXISTS (SELECT VALUE b FROM o.box b WHERE b = 'v');
+CREATE VIEW from_values AS SELECT * FROM (SELECT VALUE n FROM fees) AS d;
+CREATE VIEW summed AS SELECT COLL_SUM((SELECT VALUE n FROM fees)) AS total, ARRAY(SELECT VALUE id FROM fees ORDER BY id) AS ids;
+CREATE VIEW of_map AS SELECT o.id, b FROM orders o, o.box AS b;
+CREATE VIEW of_lines AS SELECT o.id, l FROM orders o LEFT JOIN o.lines AS l ON TRUE;
+CREATE VIEW starred AS SELECT o.id, x.* FROM orders o, o.lines AS x AT place;
+CREATE VIEW starred_unnest AS SELECT o.id, lines.* FROM orders o, UNNEST(o.lines);
+CREATE VIEW of_grid AS SELECT o.id, c FROM orders o, o.grid[0] c;
+CREATE VIEW of_name AS SELECT o.id, b FROM orders o, o['box'] b;
