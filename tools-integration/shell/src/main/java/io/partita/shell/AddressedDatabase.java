@@ -12,9 +12,9 @@ import io.partita.shell.source.CsvRecords;
 import io.partita.shell.source.DecimalStyle;
 import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
+import io.partita.shell.source.FileSample;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
-import io.partita.shell.source.Sample;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.source.SourceRecord;
 import io.partita.shell.transfer.ConflictRule;
@@ -118,7 +118,7 @@ record AddressedDatabase(DatabaseAddress address, String dialect, boolean nestsC
         while (record != null
                 && items.size() < PREVIEW_RECORDS
                 && notes.size() < PREVIEW_FAILURES
-                && characters < Sample.LENGTH) {
+                && characters < FileSample.LENGTH) {
             if (record instanceof SourceRecord.Item item) {
                 items.add(item.attributes());
                 columns.addAll(item.attributes().keySet());

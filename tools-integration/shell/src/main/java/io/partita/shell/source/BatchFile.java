@@ -29,7 +29,7 @@ final class BatchFile {
      *
      * @throws IOException if the file has several tables, and none of that name
      */
-    static RecordSource open(Sample sample, JsonLayout layout, String table, JsonRecordMaker records)
+    static RecordSource open(FileSample sample, JsonLayout layout, String table, JsonRecordMaker records)
             throws IOException {
         if (sample.isAll()) {
             return items(sample.content(), tables(new StringReader(sample.text()), layout), layout, table, records);

@@ -34,10 +34,10 @@ public final class CsvRecords implements RecordSource {
      * @throws IOException if the file has no usable header, or cannot be understood without being told more
      */
     public CsvRecords(InputStream input, CsvOptions options) throws IOException {
-        this(Sample.of(input, null), options);
+        this(FileSample.of(input, null), options);
     }
 
-    CsvRecords(Sample beginning, CsvOptions options) throws IOException {
+    CsvRecords(FileSample beginning, CsvOptions options) throws IOException {
         this.reader = new CsvRecordReader(new TextLines(beginning));
         char separator = layOut(options);
         CsvRecord header = options.header() ? header() : null;
@@ -61,7 +61,7 @@ public final class CsvRecords implements RecordSource {
 
     /** Finds the separator, and passes over what stands above the header. */
     private char layOut(CsvOptions options) throws IOException {
-        List<Line> lines = reader.peek(Sample.LENGTH);
+        List<Line> lines = reader.peek(FileSample.LENGTH);
         Character named = CsvLayout.named(lines);
         if (named != null) {
             reader.skipLine();
@@ -97,7 +97,7 @@ public final class CsvRecords implements RecordSource {
 
     private void takeSample() throws IOException {
         long characters = 0;
-        while (characters < Sample.LENGTH) {
+        while (characters < FileSample.LENGTH) {
             CsvRecord record = reader.read();
             if (record == null) {
                 return;

@@ -28,7 +28,7 @@ final class ForeignFormat {
     private ForeignFormat() {}
 
     /** Refuses text that is neither JSON nor CSV. */
-    static void refuseText(Sample sample) throws IOException {
+    static void refuseText(FileSample sample) throws IOException {
         String text = sample.text();
         if (text.lines().findFirst().orElse("").indexOf(0) >= 0) {
             throw new IOException(

@@ -40,7 +40,7 @@ final class JsonDocument implements RecordSource {
      *
      * @throws IOException with the line
      */
-    static void check(Sample sample, JsonLayout layout) throws IOException {
+    static void check(FileSample sample, JsonLayout layout) throws IOException {
         try (JsonDocument document = new JsonDocument(
                 new StringReader(sample.text()), layout, new JsonRecordMaker(List.of(), Map.of()), List.of())) {
             while (document.findItem()) {

@@ -19,10 +19,10 @@ public final class JsonLines implements RecordSource {
      * @throws IOException if the file is no text
      */
     public JsonLines(InputStream input, List<String> columns) throws IOException {
-        this(Sample.of(input, null), new JsonRecordMaker(columns, Map.of()), List.of());
+        this(FileSample.of(input, null), new JsonRecordMaker(columns, Map.of()), List.of());
     }
 
-    JsonLines(Sample sample, JsonRecordMaker records, List<String> notes) {
+    JsonLines(FileSample sample, JsonRecordMaker records, List<String> notes) {
         this.lines = new TextLines(sample);
         this.records = records;
         this.notes = List.copyOf(notes);

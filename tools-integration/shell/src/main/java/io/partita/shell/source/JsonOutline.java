@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * @param isBroken whether malformed JSON hides the rest of the beginning
  */
 record JsonOutline(List<Map<String, Object>> objects, boolean isLines, boolean isBroken) {
-    static JsonOutline of(Sample sample) throws IOException {
+    static JsonOutline of(FileSample sample) throws IOException {
         List<Map<String, Object>> objects = new ArrayList<>();
         int firstLine = 0;
         int endLine = 0;
@@ -47,7 +47,7 @@ record JsonOutline(List<Map<String, Object>> objects, boolean isLines, boolean i
     }
 
     /** Whether the parser failed only because the beginning ends, perhaps within a word. */
-    static boolean isCut(JsonProcessingException e, Sample sample) {
+    static boolean isCut(JsonProcessingException e, FileSample sample) {
         boolean isAtEnd = e.getLocation() != null
                 && e.getLocation().getCharOffset() >= sample.text().length() - 8L;
         return !sample.isAll() && (isAtEnd || e instanceof JsonEOFException);

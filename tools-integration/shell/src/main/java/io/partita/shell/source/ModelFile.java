@@ -38,7 +38,7 @@ public final class ModelFile implements RecordSource {
     }
 
     /** Opens the named table, or the model's only one. */
-    static ModelFile open(Sample sample, String name, JsonRecordMaker records) throws IOException {
+    static ModelFile open(FileSample sample, String name, JsonRecordMaker records) throws IOException {
         StringWriter text = new StringWriter();
         if (IOUtils.copyLarge(sample.content(), text, 0, MOST_CHARACTERS + 1) > MOST_CHARACTERS) {
             throw new IOException(

@@ -28,7 +28,7 @@ public final class Records {
             CsvOptions csv,
             Destination destination)
             throws IOException {
-        Sample sample = Sample.of(content, encoding);
+        FileSample sample = FileSample.of(content, encoding);
         ForeignFormat.refuseText(sample);
         if ((form == null ? formOf(sample, name) : form) == FileForm.CSV) {
             return new CsvRecords(sample, csv);
@@ -51,7 +51,7 @@ public final class Records {
     }
 
     /** JSON begins with a bracket; names of columns do so only in files that say that they are CSV. */
-    private static FileForm formOf(Sample sample, String name) {
+    private static FileForm formOf(FileSample sample, String name) {
         String ending = SourceFile.uncompressedName(name).toLowerCase(Locale.ROOT);
         if (ending.endsWith(".csv") || ending.endsWith(".tsv")) {
             return FileForm.CSV;

@@ -25,7 +25,7 @@ final class TextLines implements Closeable {
     private int limit;
     private long lineNumber;
 
-    TextLines(Sample sample) {
+    TextLines(FileSample sample) {
         this.input = sample.content();
         // Old programs for the Mac end their lines with carriage returns alone.
         this.lineEnd = sample.text().contains("\r") && !sample.text().contains("\n") ? '\r' : '\n';

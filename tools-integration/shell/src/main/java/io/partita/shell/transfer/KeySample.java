@@ -2,8 +2,8 @@ package io.partita.shell.transfer;
 
 import io.partita.shell.json.ItemText;
 import io.partita.shell.source.ColumnType;
+import io.partita.shell.source.FileSample;
 import io.partita.shell.source.RecordSource;
-import io.partita.shell.source.Sample;
 import io.partita.shell.source.SourceRecord;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -33,7 +33,7 @@ public final class KeySample implements RecordSource {
         long characters = 0;
         for (SourceRecord record = records.next();
                 record != null;
-                record = characters < Sample.LENGTH ? records.next() : null) {
+                record = characters < FileSample.LENGTH ? records.next() : null) {
             sample.add(record);
             characters += (record instanceof SourceRecord.Item item
                             ? ItemText.plain(item.attributes())

@@ -188,12 +188,12 @@ class CsvFormsTest {
     /** A column without a name may be empty as far as the sample goes, and have a value later. */
     @Test
     void reportsAValueWithoutAName() throws IOException {
-        String many = "a,1,\n".repeat(Sample.LENGTH / 4);
+        String many = "a,1,\n".repeat(FileSample.LENGTH / 4);
         List<SourceRecord> records = all(read("id,n,\n" + many + "c,3,x\n", CsvOptions.DEFAULT));
 
         assertThat(records.get(records.size() - 1))
                 .isEqualTo(new Malformed(
-                        Sample.LENGTH / 4 + 2L, "field 3 has the value \"x\", but its column has no name"));
+                        FileSample.LENGTH / 4 + 2L, "field 3 has the value \"x\", but its column has no name"));
         assertThat(read("id,n,\na,1,x\n", CsvOptions.DEFAULT).notes())
                 .anyMatch(note -> note.contains("is called column_3"));
     }

@@ -83,7 +83,7 @@ class CsvRecordsTest {
 
     @Test
     void reportsAValueThatDoesNotFitItsColumn() throws IOException {
-        int count = Sample.LENGTH / 2;
+        int count = FileSample.LENGTH / 2;
         String numbers = "1\n".repeat(count);
         List<SourceRecord> records = read("n\n" + numbers + "many\n2\n");
 
@@ -141,7 +141,7 @@ class CsvRecordsTest {
 
     @Test
     void reportsLaterLinesThatAreNotText() throws IOException {
-        String first = "x".repeat(Sample.LENGTH);
+        String first = "x".repeat(FileSample.LENGTH);
         byte[] bytes = ("a\n" + first + "\nbadÃ\nok\nöfter möglich\nok\né").getBytes(ISO_8859_1);
         String problem = "a character is broken; if the whole file has another encoding, add --encoding";
         try (CsvRecords source = new CsvRecords(new ByteArrayInputStream(bytes), CsvOptions.DEFAULT)) {
@@ -179,7 +179,7 @@ class CsvRecordsTest {
 
     private static List<List<String>> fields(String text) throws IOException {
         List<List<String>> records = new ArrayList<>();
-        TextLines lines = new TextLines(Sample.of(new ByteArrayInputStream(text.getBytes(UTF_8)), null));
+        TextLines lines = new TextLines(FileSample.of(new ByteArrayInputStream(text.getBytes(UTF_8)), null));
         CsvRecordParser parser = new CsvRecordParser(',');
         for (TextLines.Line line = lines.next(); line != null; line = lines.next()) {
             if (parser.add(line.text())) {

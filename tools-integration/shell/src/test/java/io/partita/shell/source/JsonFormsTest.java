@@ -98,7 +98,7 @@ class JsonFormsTest {
 
     @Test
     void aListEndsAtALaterLineThatIsNotText() throws IOException {
-        String list = "[\n{\"id\":\"" + "x".repeat(Sample.LENGTH) + "\"},\n{\"id\":\"b\"},\n{\"id\":\"köln\"}]";
+        String list = "[\n{\"id\":\"" + "x".repeat(FileSample.LENGTH) + "\"},\n{\"id\":\"b\"},\n{\"id\":\"köln\"}]";
 
         assertThat(all(open(list.getBytes(ISO_8859_1))))
                 .hasSize(3)

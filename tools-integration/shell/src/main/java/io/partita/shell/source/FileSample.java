@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content the whole text, from its first character
  */
-public record Sample(String text, Reader content) {
+public record FileSample(String text, Reader content) {
     /** How many characters of a file are looked at. */
     public static final int LENGTH = 1 << 20;
 
@@ -25,14 +25,14 @@ public record Sample(String text, Reader content) {
      * @param encoding of text without a byte order mark; null for UTF-8
      * @throws UnreadableFileException if the beginning is not in its encoding
      */
-    static Sample of(InputStream file, @Nullable Charset encoding) throws IOException {
+    static FileSample of(InputStream file, @Nullable Charset encoding) throws IOException {
         Reader content = new BufferedReader(new EncodedText(file, encoding));
         char[] beginning = new char[LENGTH];
         content.mark(LENGTH + 1);
         try {
             int length = IOUtils.read(content, beginning);
             content.reset();
-            return new Sample(new String(beginning, 0, length), content);
+            return new FileSample(new String(beginning, 0, length), content);
         } catch (UnreadableFileException notText) {
             throw new UnreadableFileException(notText.getMessage() + ForeignFormat.BINARY_FILES);
         }
