@@ -220,10 +220,8 @@ final class ColumnAlterations {
 
     /** Notes a column that is dropped or gets another type, for the views that use it. */
     private void noteLoss(Slot slot, boolean cascades) {
-        if (slot.origin != null && cascades && draft.isSqlTable()) {
-            draft.cascading.add(slot.origin);
-        } else if (slot.origin != null && draft.isSqlTable()) {
-            draft.restricted.add(slot.origin);
+        if (slot.origin != null && draft.isSqlTable()) {
+(cascades ? draft.cascading : draft.restricted).add(slot.origin);
         }
     }
 

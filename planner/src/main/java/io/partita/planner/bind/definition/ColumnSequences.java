@@ -168,13 +168,11 @@ record ColumnSequences(TableDraft draft) {
             }
             DependentDrops dependents = new DependentDrops(draft.binding, cascades, position);
             for (Slot slot : drawingFrom(sequence)) {
-                dependents.admit(sequence, draft.name, slot.name(), draft.isSqlTable());
+                dependents.admit(sequence, draft.name, slot.name(), true);
             }
-            if (draft.isSqlTable()) {
-                forget(sequence);
-            }
+            forget(sequence);
             draft.following.addAll(
-                    dependents.ofSequences(List.of(sequence), List.of(draft.before.name()), draft.isSqlTable()));
+                    dependents.ofSequences(List.of(sequence), List.of(draft.before.name()), true));
             draft.following.add(new Plan.DroppingSequence(sequence, true, true));
         });
     }

@@ -469,13 +469,6 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
-    /** As {@link #checkBeforeCommit}, for a commit that is not going to check the items of locks. */
-    public void checkAll() {
-        checkBeforeCommit();
-        if (!items.holdsAll()) {
-            throw LockOwner.lost("a lock of the transaction has expired");
-        }
-    }
 
     /** The tables that it has locked as a whole. */
     public Set<String> tables() {

@@ -431,13 +431,6 @@ public final class Transaction implements TableQueue.Waiter {
         return items.size();
     }
 
-    /** Returns a transaction with the same items, and without its locks and checks of ranges. */
-    public Transaction copy() {
-        Transaction copy = new Transaction(store, store::describeTable, owners, Isolation.READ_COMMITTED);
-        copy.tables = tables;
-        copy.items = items;
-        return copy;
-    }
 
     /** Whether its commit would change an item. */
     public boolean hasWrites() {
