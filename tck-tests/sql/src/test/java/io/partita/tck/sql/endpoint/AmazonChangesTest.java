@@ -153,11 +153,28 @@ class AmazonChangesTest {
         List<String> command = List.of("cache", "--no-auth", "--no-streams", "--upstream=" + amazon.url());
         try (ServingProcess cache = new ServingProcess(FreePorts.one(), directory.resolve("log"), command)) {
             cache.start("-XX:TieredStopAtLevel=1").awaitReady();
-            try (Connection cached = DriverManager.getConnection(cache.url())) {
+            try (Connection cached = DriverManager.getConnection(cache.url() + "?consistentReads=false")) {
                 assertThat(run(cached, "SELECT id FROM orders WHERE id = 1")).isEmpty();
                 statement.execute("INSERT INTO orders VALUES (1)");
                 assertThat(run(cached, "SELECT id FROM orders WHERE id = 1")).isEmpty();
                 assertThat(shards.requests("DescribeStream")).isZero();
+            }
+        }
+    }
+
+    @Test
+    void theCacheServicePassesDeclarationsOn(@TempDir Path directory) throws Exception {
+        List<String> command = List.of("cache", "--no-auth", "--no-streams", "--upstream=" + amazon.url());
+        try (ServingProcess cache = new ServingProcess(FreePorts.one(), directory.resolve("log"), command)) {
+            cache.start("-XX:TieredStopAtLevel=1").awaitReady();
+            try (Connection cached = DriverManager.getConnection(cache.url());
+                    Connection direct = DriverManager.getConnection(amazon.urlOfAnotherProcess())) {
+                run(cached, "CREATE TABLE memo (id INT PRIMARY KEY, n INT DEFAULT 3)");
+                run(cached, "ALTER TABLE memo ADD COLUMN size INT DEFAULT 4");
+                run(cached, "INSERT INTO memo (id) VALUES (1)");
+                run(direct, "INSERT INTO memo (id) VALUES (2)");
+                assertThat(run(direct, "SELECT SUM(n + size) FROM memo WHERE id IN (1, 2)"))
+                        .contains("14");
             }
         }
     }

@@ -79,7 +79,8 @@ final class HangingCallsTest extends DoctoredDatabase {
         for (String kind : KINDS) {
             calls.put(timed(connect(kind), READ), "57P05");
             calls.put(timed(warm(kind), READ), "57P05");
-            calls.put(timed(warm(kind), WRITE), "08007");
+            // Each writer has a row of its own, so that none waits for a lock.
+            calls.put(timed(warm(kind), "REPLACE INTO things (k, n) VALUES ('timed " + kind + "', 1)"), "08007");
             Connection checked = connect(kind);
             calls.put(() -> "valid " + checked.isValid(1), "valid false");
             Connection listing = connect(kind);
@@ -94,7 +95,7 @@ final class HangingCallsTest extends DoctoredDatabase {
                     "08006true");
             Connection committing = connect(kind);
             committing.setAutoCommit(false);
-            run(committing, WRITE);
+            run(committing, "REPLACE INTO things (k, n) VALUES ('committed " + kind + "', 1)");
             committing.setNetworkTimeout(threads, 900);
             calls.put(() -> state(committing::commit) + committing.isClosed(), "08007true");
             for (String tls : List.of("", "&tls=true")) {
@@ -107,7 +108,7 @@ final class HangingCallsTest extends DoctoredDatabase {
                         "08001");
             }
         }
-        hang(".*");
+        hang("(?!LockItems).*");
         assertThat(threads.invokeAll(calls.keySet())).extracting(Future::get).containsExactlyElementsOf(calls.values());
     }
 
