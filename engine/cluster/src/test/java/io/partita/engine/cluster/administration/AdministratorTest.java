@@ -361,6 +361,8 @@ final class AdministratorTest {
         Administrator administrator = administrator(cluster);
         for (int i = 0; i < 20; i++) {
             now += ROUND.toNanos();
+            // Its tokens leave only when the set that replaces it runs.
+            startGroups(cluster);
             administrator.round();
         }
         assertThat(Objects.requireNonNull(cluster.state().set(4)).state()).isEqualTo(ReplicaSetMembers.State.RETIRED);
