@@ -185,7 +185,7 @@ class ServedSettingsTest {
                     .containsSubsequence("n", "2", "\"3\"");
         }
         for (String properties : List.of("?edition=1", "?edition=2")) {
-            assertThat(releasedShell(url + properties + "&execution=server", "DELETE FROM t WHERE id <> TRUE"))
+            assertThat(releasedShell(url + properties, "DELETE FROM t WHERE id > 0"))
                     .contains("22023", "remove the setting", "CHANGELOG.md");
         }
         assertThat(answer(url, "SELECT COUNT(*) FROM t")).isEqualTo("2");

@@ -72,6 +72,11 @@ public final class EncodedText extends Reader {
         int count = Math.min(length, text.remaining());
         text.get(target, offset, count);
         for (int i = offset; i < offset + count; i++) {
+            if (line == 1 && target[i] == 0) {
+                // UTF-16 without a mark is valid UTF-8, and would load with a NUL beside each character.
+                throw new UnreadableFileException(
+                        "line 1 has the character NUL; name the encoding of the file, such as --encoding UTF-16LE");
+            }
             line += target[i] == '\r' || (target[i] == '\n' && last != '\r') ? 1 : 0;
             last = target[i];
         }

@@ -30,11 +30,7 @@ final class ForeignFormat {
     /** Refuses text that is neither JSON nor CSV. */
     static void refuseText(FileSample sample) throws IOException {
         String text = sample.text();
-        if (text.lines().findFirst().orElse("").indexOf(0) >= 0) {
-            throw new IOException(
-                    "line 1 has the character NUL; name the encoding of the file, such as --encoding UTF-16LE"
-                            + BINARY_FILES);
-        } else if (ION.matcher(text).lookingAt()) {
+        if (ION.matcher(text).lookingAt()) {
             throw new IOException(
                     "this is Amazon Ion; import the folder that has it, as a file that ends in .ion or .ion.gz");
         } else if (YAML.matcher(text).lookingAt() && YAML_TEMPLATE.matcher(text).find()) {

@@ -35,6 +35,18 @@ class ScriptTextTest {
     }
 
     @Test
+    void refusesUtf16WithoutAMarkUnlessItIsNamed() throws IOException {
+        Path rows = Files.write(directory.resolve("rows.csv"), "a,b\n".getBytes(UTF_16LE));
+
+        assertThatThrownBy(() -> ScriptText.open(rows, null))
+                .isInstanceOf(UnreadableFileException.class)
+                .hasMessageContaining("--encoding UTF-16LE");
+        try (BufferedReader text = ScriptText.open(rows, UTF_16LE)) {
+            assertThat(text.lines()).containsExactly("a,b");
+        }
+    }
+
+    @Test
     void aCharacterMayLieAcrossTheEndOfTheFirstMegabyte() throws IOException {
         String comment = "-- " + "😀".repeat(300_000);
 
