@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where no rollback undoes a definition, it never commits earlier writes, and a rollback says what stayed. */
 @Timeout(120)
-class ImplicitCommitsTest {
+class LastingDefinitionsTest {
     private static final String SCHEMA = """
             CREATE TABLE bids (id INT PRIMARY KEY, price INT, note TEXT)
             INSERT INTO bids VALUES (1, 5, '1'), (2, 20, '2')""";
