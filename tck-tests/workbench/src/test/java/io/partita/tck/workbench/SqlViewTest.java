@@ -167,14 +167,18 @@ final class SqlViewTest {
                 .shows("loses its value of a, b")
                 .confirm("Cancel")
                 .shows("did not run");
+        assertThat(scene.sql("SELECT [a, b] FROM notes")).isEqualTo("[2,3]");
         page.write("ALTER TABLE notes ALTER COLUMN a DROP DEFAULT, DROP COLUMN b, ADD COLUMN b BIGINT")
                 .click("Run")
+                .shows("loses its value of b.")
+                .confirm("Run it")
                 .shows("OK");
         page.write("ALTER TABLE notes DROP COLUMN a")
                 .click("Run")
                 .confirm("Run it")
                 .shows("OK");
 
-        assertThat(scene.sql("SELECT [a IS MISSING, b] FROM notes")).isEqualTo("[true,3]");
+        assertThat(scene.sql("SELECT COUNT(*) FROM notes WHERE b IS NULL")).isEqualTo("1");
+        assertThat(scene.sql("SHOW CREATE TABLE notes")).doesNotContain(" a INT");
     }
 }
