@@ -97,7 +97,7 @@ public final class ServerEntrance implements Entrance {
                 user::isValid);
     }
 
-    /** The settings for a client that asks for a database.  The session refuses a name that no database has. */
+    /** The settings for a client that asks for a database. The session refuses a name that no database has. */
     private ConnectionSettings in(String wanted) throws SQLException {
         boolean exists = host.hasDatabase(settings.prefix(), wanted);
         String only = settings.text(ConnectionProperty.DATABASE);

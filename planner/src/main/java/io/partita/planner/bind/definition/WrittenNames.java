@@ -22,7 +22,7 @@ record WrittenNames(Binding binding, boolean isOfSql) {
         return areExact() ? new Identifier(written.folded().text(), true, written.position()) : written;
     }
 
-    /** The one among some names that is meant, or null.  */
+    /** The one among some names that is meant, or null. */
     @Nullable
     String find(Identifier written, Collection<String> names) {
         return NameMatch.of(read(written), names).found();

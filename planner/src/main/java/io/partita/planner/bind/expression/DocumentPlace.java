@@ -117,7 +117,7 @@ public record DocumentPlace(
         return shape;
     }
 
-    /** What the sample of the statement shows here.  */
+    /** What the sample of the statement shows here. */
     public MemberNames knownShape(Binding binding) {
         boolean isSampled = table == null || binding.options().dialect().isSql();
         return isSampled ? shape(binding, false) : MemberNames.NONE;

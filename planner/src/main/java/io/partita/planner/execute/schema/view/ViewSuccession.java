@@ -228,7 +228,7 @@ public final class ViewSuccession {
         return Dependencies.mayRead(table, stored());
     }
 
-    /** A user who may not read the table of views still sees those of her own tables.  */
+    /** A user who may not read the table of views still sees those of her own tables. */
     private List<View> stored() {
         try {
             return new ArrayList<>(ViewTable.read(store).values());
