@@ -15,7 +15,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ResolvedType;
@@ -50,9 +50,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, drops, renames and redeclares the columns of a draft. */
+/** Adds, drops, renames and redeclares the columns of a sketch. */
 final class ColumnAlterations {
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final ColumnBinder binder;
     private final GeneratedColumns generated;
     private final ConstraintAlterations constraints;
@@ -61,10 +61,10 @@ final class ColumnAlterations {
     /** The columns that the statement has dropped and declares again with their values, by name. */
     private final Map<String, Slot> dropped = new HashMap<>();
 
-    ColumnAlterations(TableDraft draft, ConstraintAlterations constraints, IndexAlterations indexes) {
-        this.draft = draft;
-        this.binder = new ColumnBinder(draft.binding, draft::isSqlTable);
-        this.generated = new GeneratedColumns(draft);
+    ColumnAlterations(TableSketch sketch, ConstraintAlterations constraints, IndexAlterations indexes) {
+        this.sketch = sketch;
+        this.binder = new ColumnBinder(sketch.binding, sketch::isSqlTable);
+        this.generated = new GeneratedColumns(sketch);
         this.constraints = constraints;
         this.indexes = indexes;
     }
@@ -73,25 +73,25 @@ final class ColumnAlterations {
     Slot declare(ColumnDeclaration column) {
         checkFree(column.name());
         Slot former = dropped.remove(column.name().text());
-        Slot slot = new Slot(binder.bind(column, draft.before != null), former == null ? null : former.origin);
-        draft.columns.add(slot);
+        Slot slot = new Slot(binder.bind(column, sketch.before != null), former == null ? null : former.origin);
+        sketch.columns.add(slot);
         column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
         ResolvedType type = resolved(column.type());
         slot.userType = type.user();
         if (slot.filled == null && slot.definition.byDefault() instanceof ColumnDefault.Value ofDomain) {
-            slot.filled = DefaultBinder.bind(ofDomain, draft.binding.catalog(), draft.binding.options());
+            slot.filled = DefaultBinder.bind(ofDomain, sketch.binding.catalog(), sketch.binding.options());
         }
-        slot.becomesRequired = slot.isRequired() && draft.isSqlTable();
+        slot.becomesRequired = slot.isRequired() && sketch.isSqlTable();
         takeClauses(slot, column);
-        draft.notes.type(slot, type.builtIn());
+        sketch.notes.type(slot, type.builtIn());
         return slot;
     }
 
     private ResolvedType resolved(TypeName written) {
-        ResolvedType type = ResolvedType.of(written, draft.binding);
+        ResolvedType type = ResolvedType.of(written, sketch.binding);
         Identifier name = written.element().orElse(written).identifier();
         if (type.user() != null
-                && draft.names().areExact()
+                && sketch.names().areExact()
                 && !type.user().name().equals(UserTypes.stored(name))) {
             throw Refusal.invalid(
                             "there is no type " + UserTypes.stored(name)
@@ -104,10 +104,10 @@ final class ColumnAlterations {
     }
 
     void checkFree(Identifier name) {
-        if (draft.slot(name.text()).isPresent()
-                || (draft.before != null
-                        && draft.isSqlTable()
-                        && draft.find(name).isPresent())) {
+        if (sketch.slot(name.text()).isPresent()
+                || (sketch.before != null
+                        && sketch.isSqlTable()
+                        && sketch.find(name).isPresent())) {
             throw Refusal.twice("column", name).inHandlers(HandlerState.DUPLICATE_COLUMN);
         } else if (Hidden.isName(name.text())) {
             throw Refusal.invalid(
@@ -119,16 +119,16 @@ final class ColumnAlterations {
     private void takeClauses(Slot slot, ColumnDeclaration column) {
         column.defaultValue().ifPresent(value -> binder.checkLabels(slot, value.position()));
         column.identity().ifPresent(identity -> addIdentity(slot, identity));
-        column.collations().forEach(collation -> draft.binding.warnWithoutEffect(collation.text()));
-        draft.stamped.remove(slot.name());
+        column.collations().forEach(collation -> sketch.binding.warnWithoutEffect(collation.text()));
+        sketch.stamped.remove(slot.name());
         if (column.stampsUpdates()) {
-            draft.stamped.add(slot.name());
+            sketch.stamped.add(slot.name());
         }
     }
 
     void add(Alteration.AddColumn add) {
         ColumnDeclaration column = add.column();
-        if (add.ifNotExists() && draft.find(column.name()).isPresent()) {
+        if (add.ifNotExists() && sketch.find(column.name()).isPresent()) {
             return;
         }
         Slot slot = declare(column);
@@ -148,15 +148,15 @@ final class ColumnAlterations {
             constraints.rebuildThoseOf(slot.name());
         }
         place.ifPresent(given -> {
-            draft.columns.remove(slot);
-            draft.columns.add(
+            sketch.columns.remove(slot);
+            sketch.columns.add(
                     given.after()
-                            .map(other -> draft.columns.indexOf(draft.existing(other)) + 1)
+                            .map(other -> sketch.columns.indexOf(sketch.existing(other)) + 1)
                             .orElse(0),
                     slot);
         });
         if (column.key().filter(role -> role != Statement.KeyRole.PRIMARY_KEY).isPresent()) {
-            throw ConstraintAlterations.fixedKey(draft, column.position());
+            throw ConstraintAlterations.fixedKey(sketch, column.position());
         } else if (column.key().isPresent()) {
             constraints.add(new ConstraintClause(
                     Optional.empty(),
@@ -171,22 +171,22 @@ final class ColumnAlterations {
     /** A key attribute that is no declared column of a SQL table stays as it is. */
     private Optional<KeySchema.KeyAttribute> keyAttribute(String column) {
         Stream<KeySchema> keys = Stream.concat(
-                draft.isSqlTable()
+                sketch.isSqlTable()
                         ? Stream.empty()
-                        : Stream.of(draft.before.definition().key()),
-                draft.indexes.stream().map(IndexDefinition::key));
+                        : Stream.of(sketch.before.definition().key()),
+                sketch.indexes.stream().map(IndexDefinition::key));
         return keys.flatMap(key -> key.attributes().stream())
                 .filter(attribute -> attribute.name().equals(column))
                 .findFirst();
     }
 
     void drop(Alteration.DropColumn drop, boolean isDeclaredAgain) {
-        if (drop.ifExists() && draft.find(drop.column()).isEmpty()) {
+        if (drop.ifExists() && sketch.find(drop.column()).isEmpty()) {
             return;
         }
-        Slot slot = draft.existing(drop.column(), "; an attribute of the items goes with UPDATE .. REMOVE");
-        boolean keepsValues = isDeclaredAgain && !draft.isSqlTable();
-        if (!draft.isSqlTable() && (keyAttribute(slot.name()).isPresent() || draft.key.contains(slot.name()))) {
+        Slot slot = sketch.existing(drop.column(), "; an attribute of the items goes with UPDATE .. REMOVE");
+        boolean keepsValues = isDeclaredAgain && !sketch.isSqlTable();
+        if (!sketch.isSqlTable() && (keyAttribute(slot.name()).isPresent() || sketch.key.contains(slot.name()))) {
             throw Refusal.invalid(
                     "column " + slot.name() + " is in a key of the table or of one of its indexes",
                     drop.column().position());
@@ -200,19 +200,19 @@ final class ColumnAlterations {
             constraints.dropThoseOf(slot.name(), drop.cascades(), drop.position());
             indexes.dropThoseOf(slot.name());
             noteLoss(slot, drop.cascades());
-            if (!draft.isSqlTable()) {
-                draft.binding
+            if (!sketch.isSqlTable()) {
+                sketch.binding
                         .warnings()
                         .add(new Execution.Warning(
                                 Execution.Warning.HIDDEN_ATTRIBUTE,
-                                "the items keep their values of " + slot.name() + "; UPDATE " + draft.name + " REMOVE "
+                                "the items keep their values of " + slot.name() + "; UPDATE " + sketch.name + " REMOVE "
                                         + RuleText.ofName(slot.name()) + " removes them"));
             }
         }
         dropIdentity(slot);
-        new ColumnSequences(draft).orphan(slot, drop.cascades());
-        draft.stamped.remove(slot.name());
-        draft.columns.remove(slot);
+        new ColumnSequences(sketch).orphan(slot, drop.cascades());
+        sketch.stamped.remove(slot.name());
+        sketch.columns.remove(slot);
         if (keepsValues) {
             dropped.put(slot.name(), slot);
         }
@@ -220,8 +220,8 @@ final class ColumnAlterations {
 
     /** Notes a column that is dropped or gets another type, for the views that use it. */
     private void noteLoss(Slot slot, boolean cascades) {
-        if (slot.origin != null && draft.isSqlTable()) {
-(cascades ? draft.cascading : draft.restricted).add(slot.origin);
+        if (slot.origin != null && sketch.isSqlTable()) {
+            (cascades ? sketch.cascading : sketch.restricted).add(slot.origin);
         }
     }
 
@@ -232,10 +232,10 @@ final class ColumnAlterations {
 
     /** Expiry names a column by its text, and does not follow it. */
     private void checkUnused(Slot slot, Identifier name) {
-        SqlCatalog catalog = draft.binding.catalog();
+        SqlCatalog catalog = sketch.binding.catalog();
         if (slot.origin != null
                 && Permitted.answer(
-                                () -> catalog.timeToLive(draft.before.name()).attribute())
+                                () -> catalog.timeToLive(sketch.before.name()).attribute())
                         .anyMatch(slot.origin::equals)) {
             throw Refusal.invalid(
                     "rows expire by " + slot.origin + "; first run ALTER TABLE .. SET (ttl = NULL)", name.position());
@@ -243,31 +243,31 @@ final class ColumnAlterations {
     }
 
     void rename(Identifier column, Identifier name) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         String former = slot.name();
-        if (former.equals(name.text()) && !draft.names().areExact()) {
+        if (former.equals(name.text()) && !sketch.names().areExact()) {
             return;
         } else if (!former.equalsIgnoreCase(name.text())
-                || draft.slot(name.text()).isPresent()) {
+                || sketch.slot(name.text()).isPresent()) {
             checkFree(name);
         }
-        if (!draft.isSqlTable() && draft.key.contains(former)) {
-            throw ConstraintAlterations.fixedKey(draft, column.position());
+        if (!sketch.isSqlTable() && sketch.key.contains(former)) {
+            throw ConstraintAlterations.fixedKey(sketch, column.position());
         }
         checkUnused(slot, column);
         ColumnDefinition old = slot.definition;
         slot.definition = new ColumnDefinition(
                 name.text(), old.type(), old.typeName(), old.nullability(), old.byDefault(), old.comment());
         UnaryOperator<String> names = each -> each.equals(former) ? name.text() : each;
-        draft.key = draft.key.stream().map(names).toList();
-        draft.stamped.replaceAll(names);
-        draft.editRules(text -> RuleText.following(text, names));
+        sketch.key = sketch.key.stream().map(names).toList();
+        sketch.stamped.replaceAll(names);
+        sketch.editRules(text -> RuleText.following(text, names));
         constraints.follow(names);
         indexes.follow(names);
     }
 
     void changeType(Identifier column, TypeName type, Optional<Expression> using) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         ColumnDefinition old = slot.definition;
         ResolvedType resolved = resolved(type);
         ColumnDefinition changed = binder.retyped(
@@ -277,13 +277,13 @@ final class ColumnAlterations {
                 resolved.builtIn());
         boolean keepsUserType = Objects.equals(slot.userType, resolved.user());
         slot.userType = resolved.user();
-        draft.notes.type(slot, resolved.builtIn());
-        boolean getsZone = TypeNames.ofColumn(changed, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
+        sketch.notes.type(slot, resolved.builtIn());
+        boolean getsZone = TypeNames.ofColumn(changed, sketch.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(old.typeName()) != SqlType.TIMESTAMPTZ;
-        boolean losesZone = draft.binding.has(Meaning.POSTGRESQL_TIMES)
-                && TypeNames.ofColumn(old, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
+        boolean losesZone = sketch.binding.has(Meaning.POSTGRESQL_TIMES)
+                && TypeNames.ofColumn(old, sketch.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(changed.typeName()) != SqlType.TIMESTAMPTZ;
-        if (draft.binding.has(Meaning.EXACT_NAMES) || using.isPresent() || !ColumnBinder.widens(old, changed)) {
+        if (sketch.binding.has(Meaning.EXACT_NAMES) || using.isPresent() || !ColumnBinder.widens(old, changed)) {
             noteLoss(slot, false);
         }
         if (using.isEmpty()
@@ -294,8 +294,8 @@ final class ColumnAlterations {
                 && !changesRules(slot, changed)) {
             slot.definition = changed;
             return;
-        } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
-            throw ConstraintAlterations.fixedKey(draft, column.position());
+        } else if (!sketch.isSqlTable() && sketch.key.contains(slot.name())) {
+            throw ConstraintAlterations.fixedKey(sketch, column.position());
         } else if (old.byDefault() instanceof ColumnDefault.Identity && changed.type() != AttributeType.N) {
             throw Refusal.invalid(
                     "an identity column has a type of numbers; first run ALTER COLUMN .. DROP IDENTITY",
@@ -306,9 +306,9 @@ final class ColumnAlterations {
         generated.requireUnread(slot, column.position());
         slot.definition = changed;
         binder.checkLabels(slot, type.position());
-        ColumnScope former = new ColumnScope(draft.name, draft.before.columns());
+        ColumnScope former = new ColumnScope(sketch.name, sketch.before.columns());
 
-        ExpressionBinder values = draft.expressions(former);
+        ExpressionBinder values = sketch.expressions(former);
         slot.computed = using.map(former::unqualified)
                 .map(values::bind)
                 .orElse(
@@ -316,7 +316,7 @@ final class ColumnAlterations {
                                 ? slot.computed
                                 : new Scalar.Attribute(Path.of(slot.origin)));
         if (slot.computed != null) {
-            if (draft.isSqlTable()) {
+            if (sketch.isSqlTable()) {
                 slot.computed = values.dialect().assigned(slot.computed, ColumnRules.ofDeclared(changed));
             }
             slot.computed = values.types()
@@ -329,21 +329,21 @@ final class ColumnAlterations {
     /** Whether a rule gives another result for the same values, as when the text of a decimal shows its scale. */
     private boolean changesRules(Slot slot, ColumnDefinition changed) {
         ColumnDefinition old = slot.definition;
-        if (!draft.isSqlTable()
+        if (!sketch.isSqlTable()
                 || old.type() != AttributeType.N
                 || ValueForm.of(SqlType.NUMBER, old.typeName()).scale()
                         == ValueForm.of(SqlType.NUMBER, changed.typeName()).scale()) {
             return false;
         }
         List<@Nullable String> rules = new ArrayList<>();
-        draft.editRules(text -> {
+        sketch.editRules(text -> {
             rules.add(text);
             return text;
         });
         slot.definition = changed;
-        ColumnScope widened = draft.scope();
+        ColumnScope widened = sketch.scope();
         slot.definition = old;
-        StoredExpressions stored = new StoredExpressions(draft.binding, draft.scope());
+        StoredExpressions stored = new StoredExpressions(sketch.binding, sketch.scope());
         return rules.stream()
                 .anyMatch(text -> RuleText.columns(text).contains(old.name())
                         && RuleText.parse(text) instanceof Expression.FunctionCall call
@@ -354,7 +354,7 @@ final class ColumnAlterations {
     /** The column keeps its identity if it is declared with one again. */
     void redeclare(Alteration.RedeclareColumn change) {
         ColumnDeclaration column = change.declaration();
-        Slot slot = draft.existing(change.column());
+        Slot slot = sketch.existing(change.column());
         if (!column.name().equals(change.column()) && !column.name().text().equals(slot.name())) {
             rename(change.column(), column.name());
         }
@@ -368,7 +368,7 @@ final class ColumnAlterations {
         }
         slot.generated = null;
         changeType(name, column.type(), Optional.empty());
-        setNotNull(name, column.notNull() || column.identity().isPresent() || draft.key.contains(slot.name()));
+        setNotNull(name, column.notNull() || column.identity().isPresent() || sketch.key.contains(slot.name()));
         slot.definition = slot.definition.withComment(declared.comment());
         if (!keepsIdentity) {
             slot.definition = slot.definition.withDefault(declared.byDefault());
@@ -378,10 +378,10 @@ final class ColumnAlterations {
     }
 
     void setDefault(Identifier column, Optional<Expression> value) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         if (slot.definition.byDefault() instanceof ColumnDefault.Identity identity) {
             // The sequence of a SERIAL column stays, and a new default may name it.
-            new ColumnSequences(draft).release(slot, identity);
+            new ColumnSequences(sketch).release(slot, identity);
         }
         slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
                 .orElseGet(() -> slot.definition.withDefault(null));
@@ -389,14 +389,14 @@ final class ColumnAlterations {
     }
 
     void setNotNull(Identifier column, boolean notNull) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         if (notNull) {
-            slot.becomesRequired |= !draft.key.contains(slot.name()) && (!slot.isRequired() || !draft.isSqlTable());
+            slot.becomesRequired |= !sketch.key.contains(slot.name()) && (!slot.isRequired() || !sketch.isSqlTable());
             slot.definition = slot.definition.withNullability(Nullability.NOT_NULL);
-        } else if (draft.key.contains(slot.name()) || slot.definition.byDefault() instanceof ColumnDefault.Identity) {
+        } else if (sketch.key.contains(slot.name()) || slot.definition.byDefault() instanceof ColumnDefault.Identity) {
             throw Refusal.invalid(
                     "column " + slot.name()
-                            + (draft.key.contains(slot.name()) ? " is in the key" : " is an identity column")
+                            + (sketch.key.contains(slot.name()) ? " is in the key" : " is an identity column")
                             + ", and so never NULL",
                     column.position());
         } else if (slot.isRequired()) {
@@ -414,18 +414,18 @@ final class ColumnAlterations {
         if (slot.generated == null && Objects.equals(slot.definition.byDefault(), ColumnBinder.defaultOf(before))) {
             slot.definition = slot.definition.withDefault(ColumnBinder.defaultOf(after));
         }
-        if (before.isRequired() != after.isRequired() && !draft.key.contains(slot.name())) {
+        if (before.isRequired() != after.isRequired() && !sketch.key.contains(slot.name())) {
             setNotNull(new Identifier(slot.name(), true, Position.NONE), after.isRequired());
         }
     }
 
     void setIdentity(Identifier column, Optional<Statement.Identity> identity) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         identity.ifPresentOrElse(given -> addIdentity(slot, given), () -> dropIdentity(slot));
     }
 
     void setGeneration(Alteration.SetGeneration set) {
-        Slot slot = draft.existing(set.column());
+        Slot slot = sketch.existing(set.column());
         if (!(slot.definition.byDefault() instanceof ColumnDefault.Identity identity)) {
             throw Refusal.invalid(
                     "column " + slot.name() + " has no identity; write ADD GENERATED .. AS IDENTITY", set.position());
@@ -440,7 +440,7 @@ final class ColumnAlterations {
         } else if (identity().isPresent()
                 && identity.generation() == Statement.Generation.BY_DEFAULT
                 && slot.definition.byDefault() == null
-                && draft.binding.has(Meaning.WIDER_DEFINITIONS)) {
+                && sketch.binding.has(Meaning.WIDER_DEFINITIONS)) {
             addSerial(slot, identity);
             return;
         } else if (identity().isPresent()) {
@@ -449,14 +449,14 @@ final class ColumnAlterations {
         String name = identity.numbering()
                 .name()
                 .map(Identifier::text)
-                .orElseGet(() -> draft.madeNames().ofSequence(slot.name()));
-        draft.newSequence = SequenceBinder.sequence(name, identity.numbering());
-        slot.becomesRequired |= slot.origin != null && !slot.isRequired() && !draft.key.contains(slot.name());
+                .orElseGet(() -> sketch.madeNames().ofSequence(slot.name()));
+        sketch.newSequence = SequenceBinder.sequence(name, identity.numbering());
+        slot.becomesRequired |= slot.origin != null && !slot.isRequired() && !sketch.key.contains(slot.name());
         slot.definition = slot.definition
                 .withNullability(Nullability.NOT_NULL)
                 .withDefault(new ColumnDefault.Identity(identity.generation() == Statement.Generation.ALWAYS, name));
         if (identity.generation() == Statement.Generation.AUTO_INCREMENT) {
-            draft.options.put(TableTraits.AUTO_INCREMENT_TAG, "true");
+            sketch.options.put(TableTraits.AUTO_INCREMENT_TAG, "true");
         }
     }
 
@@ -465,14 +465,14 @@ final class ColumnAlterations {
         String stem = identity.numbering()
                 .name()
                 .map(Identifier::text)
-                .orElseGet(() -> draft.madeNames().ofSequence(slot.name()));
+                .orElseGet(() -> sketch.madeNames().ofSequence(slot.name()));
         String name = stem;
-        for (int number = 1; draft.binding.catalog().sequences().find(name) != null; number++) {
+        for (int number = 1; sketch.binding.catalog().sequences().find(name) != null; number++) {
             name = stem + number;
         }
-        draft.preceding.add(new Plan.CreatingSequence(SequenceBinder.sequence(name, identity.numbering()), true));
+        sketch.preceding.add(new Plan.CreatingSequence(SequenceBinder.sequence(name, identity.numbering()), true));
         name = name.toLowerCase(Locale.ROOT);
-        new ColumnSequences(draft).own(name, slot);
+        new ColumnSequences(sketch).own(name, slot);
         Position position = identity.position();
         Expression next = Expression.FunctionCall.of(
                 new Identifier("NEXTVAL", false, position),
@@ -486,48 +486,48 @@ final class ColumnAlterations {
     private void dropIdentity(Slot slot) {
         if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
             slot.definition = slot.definition.withDefault(null);
-            draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
-            draft.options.remove(TableTraits.SERIAL_TAG);
-            if (draft.newSequence == null) {
-                draft.orphans.put(storedIdentity().sequence(), draft.cascading.contains(slot.origin));
+            sketch.options.remove(TableTraits.AUTO_INCREMENT_TAG);
+            sketch.options.remove(TableTraits.SERIAL_TAG);
+            if (sketch.newSequence == null) {
+                sketch.orphans.put(storedIdentity().sequence(), sketch.cascading.contains(slot.origin));
             }
-            draft.newSequence = null;
+            sketch.newSequence = null;
         }
     }
 
     /** The identity column that the table has before the statement. */
     private IdentityColumn storedIdentity() {
-        return IdentityColumn.of(draft.before.definition());
+        return IdentityColumn.of(sketch.before.definition());
     }
 
     private Optional<Slot> identity() {
-        return draft.columns.stream()
+        return sketch.columns.stream()
                 .filter(slot -> slot.definition.byDefault() instanceof ColumnDefault.Identity)
                 .findFirst();
     }
 
     /** Sets the next number of a column, or without one that of the identity column. */
     void restart(Optional<Identifier> column, Optional<Long> next, Position position) {
-        Slot slot = column.map(draft::existing).or(this::identity).orElse(null);
+        Slot slot = column.map(sketch::existing).or(this::identity).orElse(null);
         if (slot == null || !(slot.definition.byDefault() instanceof ColumnDefault.Identity)) {
             throw Refusal.invalid(
                     "only an identity column has a next number; for a sequence, write ALTER SEQUENCE .. RESTART WITH",
                     position);
-        } else if (draft.newSequence != null) {
-            draft.newSequence =
-                    draft.newSequence.at(next.orElse(draft.newSequence.limits().first()), false);
+        } else if (sketch.newSequence != null) {
+            sketch.newSequence = sketch.newSequence.at(
+                    next.orElse(sketch.newSequence.limits().first()), false);
         } else {
             Sequence ofRange = storedIdentity().sequenceOfRange();
             if (ofRange != null) {
-                draft.following.add(new Plan.CreatingSequence(ofRange, true));
+                sketch.following.add(new Plan.CreatingSequence(ofRange, true));
             }
-            draft.following.add(new Plan.ChangingSequence(
+            sketch.following.add(new Plan.ChangingSequence(
                     storedIdentity().sequence(), false, Statement.Numbering.restarting(next, position)));
         }
     }
 
     void comment(Identifier column, @Nullable String text) {
-        Slot slot = draft.existing(column);
+        Slot slot = sketch.existing(column);
         slot.definition = slot.definition.withComment(text);
     }
 }

@@ -188,7 +188,7 @@ final class ColumnBinder {
     }
 
     /** Tries the default of a column on the labels of its enum. */
-    void checkLabels(TableDraft.Slot slot, Position position) {
+    void checkLabels(TableSketch.Slot slot, Position position) {
         if (slot.userType instanceof EnumType type
                 && slot.definition.byDefault() instanceof ColumnDefault.Value byDefault) {
             Scalar bound = DefaultBinder.bind(byDefault, binding.catalog(), binding.options());

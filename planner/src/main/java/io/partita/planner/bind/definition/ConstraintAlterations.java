@@ -36,62 +36,62 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, drops and renames the constraints of a draft, its primary key among them. */
+/** Adds, drops and renames the constraints of a sketch, its primary key among them. */
 final class ConstraintAlterations {
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final IndexAlterations indexes;
 
-    ConstraintAlterations(TableDraft draft, IndexAlterations indexes) {
-        this.draft = draft;
+    ConstraintAlterations(TableSketch sketch, IndexAlterations indexes) {
+        this.sketch = sketch;
         this.indexes = indexes;
     }
 
-    static QueryException fixedKey(TableDraft draft, Position position) {
+    static QueryException fixedKey(TableSketch sketch, Position position) {
         return Refusal.invalid(
                 "the key of a document table does not change; make another table and INSERT INTO it SELECT * FROM "
-                        + draft.name,
+                        + sketch.name,
                 position);
     }
 
     /** The name that a constraint or a unique index has, or null. */
     @Nullable
     String find(Identifier name) {
-        return draft.names()
+        return sketch.names()
                 .find(
                         name,
                         Stream.concat(
-                                        draft.constraints.stream().map(TableConstraint::name),
-                                        hasDeclaredKey() ? Stream.of(draft.keyName()) : Stream.empty())
+                                        sketch.constraints.stream().map(TableConstraint::name),
+                                        hasDeclaredKey() ? Stream.of(sketch.keyName()) : Stream.empty())
                                 .toList());
     }
 
     /** Whether a name is the one that metadata gives a declared or implied key without a name. */
     private boolean isUnnamedKey(Identifier name) {
         return name.text().equals(TableKeys.UNNAMED_KEY)
-                && !draft.key.isEmpty()
-                && !draft.options.containsKey(TableTraits.KEY_NAME_TAG)
+                && !sketch.key.isEmpty()
+                && !sketch.options.containsKey(TableTraits.KEY_NAME_TAG)
                 && find(name) == null;
     }
 
     private @Nullable String findAsListed(Identifier name) {
-        return isUnnamedKey(name) && hasDeclaredKey() ? draft.keyName() : find(name);
+        return isUnnamedKey(name) && hasDeclaredKey() ? sketch.keyName() : find(name);
     }
 
     private boolean hasDeclaredKey() {
-        return !draft.key.isEmpty() && !draft.options.containsKey(TableTraits.IMPLIED_KEY_TAG);
+        return !sketch.key.isEmpty() && !sketch.options.containsKey(TableTraits.IMPLIED_KEY_TAG);
     }
 
     void add(ConstraintClause clause) {
         ConstraintClause.Rule rule = clause.rule();
         if (clause.timing() == ConstraintClause.Timing.INITIALLY_DEFERRED
                 && !(rule instanceof ConstraintClause.References)) {
-            if (!draft.binding.has(Meaning.WIDER_DEFINITIONS)) {
+            if (!sketch.binding.has(Meaning.WIDER_DEFINITIONS)) {
                 throw new QueryException(
                         QueryErrorCode.SYNTAX,
                         "only a foreign key can be deferred; leave out INITIALLY DEFERRED",
                         clause.position());
             }
-            draft.binding.warnWithoutEffect(
+            sketch.binding.warnWithoutEffect(
                     "INITIALLY DEFERRED",
                     "only a foreign key waits for the commit, and this constraint is checked when each statement ends");
         }
@@ -107,12 +107,12 @@ final class ConstraintAlterations {
                                     : HandlerState.DUPLICATE_OBJECT);
         });
         if (rule instanceof ConstraintClause.Unique unique) {
-            List<String> columns = names(unique.columns(), draft.isSqlTable() && draft.keepsRules());
+            List<String> columns = names(unique.columns(), sketch.isSqlTable() && sketch.keepsRules());
             add(
                     new TableConstraint.Unique(
                             clause.name()
                                     .map(Identifier::text)
-                                    .orElseGet(() -> draft.madeNames().ofUnique(columns, unique.included())),
+                                    .orElseGet(() -> sketch.madeNames().ofUnique(columns, unique.included())),
                             clause.isEnforced(),
                             0,
                             columns.stream().map(RuleText::ofName).toList(),
@@ -123,7 +123,7 @@ final class ConstraintAlterations {
                     true,
                     clause.position());
         } else if (rule instanceof ConstraintClause.Check check) {
-            String text = draft.text(check.condition(), true, false);
+            String text = sketch.text(check.condition(), true, false);
             Set<String> columns = RuleText.columns(text);
             add(
                     new TableConstraint.Check(
@@ -138,15 +138,16 @@ final class ConstraintAlterations {
     private String name(ConstraintClause clause, Collection<String> columns, String suffix) {
         return clause.name()
                 .map(Identifier::text)
-                .orElseGet(() -> draft.madeNames().ofConstraint(columns, suffix));
+                .orElseGet(() -> sketch.madeNames().ofConstraint(columns, suffix));
     }
 
     /** The constraint of a unique index. */
     void addUnique(String name, Statement.IndexDeclaration index) {
-        if (draft.names().areExact() && find(new Identifier(name, true, index.position())) != null) {
+        if (sketch.names().areExact() && find(new Identifier(name, true, index.position())) != null) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
-                    "table \"" + draft.name + "\" has a constraint \"" + name + "\"; a unique index needs another name",
+                    "table \"" + sketch.name + "\" has a constraint \"" + name
+                            + "\"; a unique index needs another name",
                     index.position());
         }
         add(
@@ -156,7 +157,7 @@ final class ConstraintAlterations {
                         0,
                         indexes.parts(index),
                         index.where()
-                                .map(where -> draft.text(where, true, true))
+                                .map(where -> sketch.text(where, true, true))
                                 .orElse(null),
                         true,
                         index.nullsAreEqual(),
@@ -166,24 +167,24 @@ final class ConstraintAlterations {
     }
 
     private void add(TableConstraint constraint, boolean checksRows, Position position) {
-        if (!draft.keepsRules()
+        if (!sketch.keepsRules()
                 && constraint instanceof TableConstraint.Unique unique
-                && !DraftResult.needsGuards(draft, unique)) {
+                && !SketchResult.needsGuards(sketch, unique)) {
             return;
         }
-        Capabilities store = draft.binding.catalog().capabilities();
-        if (!store.transactions() && DraftResult.needsGuards(draft, constraint)) {
+        Capabilities store = sketch.binding.catalog().capabilities();
+        if (!store.transactions() && SketchResult.needsGuards(sketch, constraint)) {
             throw new QueryException(
                     QueryErrorCode.TRANSACTION_REFUSED,
                     store.endpoint() + " has no transactions, so it cannot enforce the constraint " + constraint.name()
                             + "; add NOT ENFORCED, or leave it out",
                     position);
         }
-        draft.constraints.add(constraint);
+        sketch.constraints.add(constraint);
         if (checksRows && constraint.isEnforced()) {
-            draft.checked.add(constraint.name());
-        } else if (constraint.isEnforced() && draft.before != null) {
-            draft.notes.skipValidation(constraint.name());
+            sketch.checked.add(constraint.name());
+        } else if (constraint.isEnforced() && sketch.before != null) {
+            sketch.notes.skipValidation(constraint.name());
         }
     }
 
@@ -194,13 +195,13 @@ final class ConstraintAlterations {
     private List<String> names(List<Identifier> columns, boolean takesDocuments) {
         List<String> names = new ArrayList<>();
         for (Identifier column : columns) {
-            String name = draft.isSqlTable()
-                    ? draft.existing(column).name()
-                    : draft.scope().name(column);
+            String name = sketch.isSqlTable()
+                    ? sketch.existing(column).name()
+                    : sketch.scope().name(column);
             if (names.contains(name)) {
                 throw Refusal.twice("key column", column);
             }
-            draft.slot(name)
+            sketch.slot(name)
                     .filter(slot -> !slot.isPackable() && !(takesDocuments && slot.holdsDocuments()))
                     .ifPresent(slot -> KeyAttributes.of(name, slot.definition.type(), column.position()));
             names.add(name);
@@ -217,62 +218,62 @@ final class ConstraintAlterations {
                             ? "a primary key has at most " + KeyLayout.MOST_COLUMNS + " columns, not " + columns.size()
                             : "a primary key is always enforced",
                     clause.position());
-        } else if (!Set.copyOf(columns).equals(Set.copyOf(draft.key))
-                || (draft.before != null && draft.names().areExact() && hasDeclaredKey())) {
-            if (!draft.isSqlTable()) {
-                throw fixedKey(draft, clause.position());
+        } else if (!Set.copyOf(columns).equals(Set.copyOf(sketch.key))
+                || (sketch.before != null && sketch.names().areExact() && hasDeclaredKey())) {
+            if (!sketch.isSqlTable()) {
+                throw fixedKey(sketch, clause.position());
             } else if (hasDeclaredKey()) {
                 throw Refusal.invalid(
-                                "the table has the primary key (" + String.join(", ", draft.key) + ") already"
-                                        + (draft.before == null ? "" : "; put DROP PRIMARY KEY before this clause"),
+                                "the table has the primary key (" + String.join(", ", sketch.key) + ") already"
+                                        + (sketch.before == null ? "" : "; put DROP PRIMARY KEY before this clause"),
                                 clause.position())
                         .inHandlers(HandlerState.SECOND_PRIMARY_KEY);
             }
             setKey(columns, false, clause.position());
         }
-        draft.options.remove(TableTraits.IMPLIED_KEY_TAG);
+        sketch.options.remove(TableTraits.IMPLIED_KEY_TAG);
         clause.name().ifPresent(name -> nameKey(name.text()));
     }
 
     void nameKey(String name) {
-        draft.hasUnnamedKey = false;
-        draft.options.remove(TableTraits.KEY_NAME_TAG);
-        if (!name.equals(draft.keyName())) {
-            draft.options.put(TableTraits.KEY_NAME_TAG, TableKeys.tagOfKeyName(name));
+        sketch.hasUnnamedKey = false;
+        sketch.options.remove(TableTraits.KEY_NAME_TAG);
+        if (!name.equals(sketch.keyName())) {
+            sketch.options.put(TableTraits.KEY_NAME_TAG, TableKeys.tagOfKeyName(name));
         }
     }
 
     /** The columns of a declared key stay NOT NULL without it. */
     private void setKey(List<String> columns, boolean cascades, Position position) {
-        List<String> former = draft.key;
+        List<String> former = sketch.key;
         boolean wasDeclared = hasDeclaredKey();
-        draft.key = columns;
-        draft.hasUnnamedKey = !columns.isEmpty();
+        sketch.key = columns;
+        sketch.hasUnnamedKey = !columns.isEmpty();
         dropUnsupported(cascades, position);
-        if (draft.before != null) {
+        if (sketch.before != null) {
             former.stream()
                     .filter(column -> wasDeclared)
-                    .forEach(column -> draft.slot(column)
+                    .forEach(column -> sketch.slot(column)
                             .ifPresent(slot -> slot.definition =
                                     slot.definition.withNullability(ColumnDefinition.Nullability.NOT_NULL)));
-            columns.forEach(column -> draft.slot(column).orElseThrow().becomesRequired = true);
+            columns.forEach(column -> sketch.slot(column).orElseThrow().becomesRequired = true);
             former.forEach(indexes::layOutAgain);
         }
-        draft.options.remove(TableTraits.IMPLIED_KEY_TAG);
-        draft.options.remove(TableTraits.KEY_NAME_TAG);
+        sketch.options.remove(TableTraits.IMPLIED_KEY_TAG);
+        sketch.options.remove(TableTraits.KEY_NAME_TAG);
     }
 
     private ForeignKey foreignKey(ConstraintClause clause, ConstraintClause.References rule) {
         List<String> columns = names(rule.columns());
-        TableDraft parent = isOwn(rule.table())
-                ? draft
-                : new TableDraft(
-                        draft.binding,
+        TableSketch parent = isOwn(rule.table())
+                ? sketch
+                : new TableSketch(
+                        sketch.binding,
                         DefinitionBinder.current(
-                                        draft.binding,
-                                        DefinedNames.of(draft.binding).table(rule.table()))
+                                        sketch.binding,
+                                        DefinedNames.of(sketch.binding).table(rule.table()))
                                 .writable(rule.table().position()));
-        if (StoredNames.isTemporary(parent.name) != StoredNames.isTemporary(draft.name)) {
+        if (StoredNames.isTemporary(parent.name) != StoredNames.isTemporary(sketch.name)) {
             throw Refusal.invalid(
                     "a foreign key cannot join a temporary table and a permanent one",
                     rule.table().position());
@@ -307,19 +308,19 @@ final class ConstraintAlterations {
                 clause.timing(),
                 true,
                 false);
-        checkTypes(key, draft.scope(), parent.scope(), clause.position());
+        checkTypes(key, sketch.scope(), parent.scope(), clause.position());
         return key;
     }
 
     private boolean isOwn(Identifier table) {
-        String own = draft.before == null ? draft.name : draft.before.name();
-        return draft.binding.catalog().wouldMean(table, own)
-                || (!draft.names().read(table).quoted()
+        String own = sketch.before == null ? sketch.name : sketch.before.name();
+        return sketch.binding.catalog().wouldMean(table, own)
+                || (!sketch.names().read(table).quoted()
                         && table.text().equalsIgnoreCase(own)
-                        && !draft.binding.catalog().hasTable(table.text()));
+                        && !sketch.binding.catalog().hasTable(table.text()));
     }
 
-    private static boolean isUnique(TableDraft table, List<String> columns) {
+    private static boolean isUnique(TableSketch table, List<String> columns) {
         Set<String> parts = columns.stream().map(RuleText::ofName).collect(Collectors.toSet());
         return (!table.key.isEmpty() && Set.copyOf(columns).equals(Set.copyOf(table.key)))
                 || table.constraints.stream()
@@ -349,13 +350,13 @@ final class ConstraintAlterations {
         String name =
                 drop.name().map(this::find).filter(this::countsAsConstraint).orElse(null);
         boolean isKey = drop.name().map(this::isUnnamedKey).orElse(true)
-                ? !draft.key.isEmpty()
-                : draft.keyName().equals(name) && hasDeclaredKey();
-        if (isKey && !draft.isSqlTable()) {
-            throw fixedKey(draft, drop.position());
+                ? !sketch.key.isEmpty()
+                : sketch.keyName().equals(name) && hasDeclaredKey();
+        if (isKey && !sketch.isSqlTable()) {
+            throw fixedKey(sketch, drop.position());
         } else if (isKey) {
             setKey(List.of(), drop.cascades(), drop.position());
-            (drop.cascades() ? draft.cascading : draft.restricted).add(Plan.LostColumns.PRIMARY_KEY);
+            (drop.cascades() ? sketch.cascading : sketch.restricted).add(Plan.LostColumns.PRIMARY_KEY);
         } else if (name != null) {
             remove(name, drop.cascades(), drop.position());
         } else if (!drop.ifExists()) {
@@ -365,35 +366,35 @@ final class ConstraintAlterations {
 
     /** PostgreSQL drops a unique index only with DROP INDEX. */
     private boolean countsAsConstraint(String name) {
-        boolean isIndex = draft.constraints.stream()
+        boolean isIndex = sketch.constraints.stream()
                 .anyMatch(each -> each instanceof TableConstraint.Unique unique
                         && unique.isIndex()
                         && unique.name().equals(name));
 
-        return !isIndex || !draft.names().areExact();
+        return !isIndex || !sketch.names().areExact();
     }
 
     private QueryException unknown(String name, Position position) {
         return new QueryException(
                 QueryErrorCode.UNKNOWN_INDEX,
-                "the table " + draft.name + " has no constraint " + name + "; SHOW CREATE TABLE lists them",
+                "the table " + sketch.name + " has no constraint " + name + "; SHOW CREATE TABLE lists them",
                 position);
     }
 
     /** A key that a unique constraint has implied goes with it. */
     void remove(String name, boolean cascades, Position position) {
-        TableConstraint removed = draft.constraints.stream()
+        TableConstraint removed = sketch.constraints.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        draft.constraints.remove(removed);
-        draft.checked.remove(name);
+        sketch.constraints.remove(removed);
+        sketch.checked.remove(name);
         if (removed instanceof TableConstraint.Unique unique) {
             indexes.remove(TableKeys.indexName(name));
             if (!hasDeclaredKey()
                     && !unique.isIndex()
                     && unique.parts()
-                            .equals(draft.key.stream().map(RuleText::ofName).toList())) {
+                            .equals(sketch.key.stream().map(RuleText::ofName).toList())) {
                 setKey(List.of(), cascades, position);
             }
             dropUnsupported(cascades, position);
@@ -402,20 +403,20 @@ final class ConstraintAlterations {
 
     /** Drops or refuses the foreign keys whose columns are no longer unique. */
     private void dropUnsupported(boolean cascades, Position position) {
-        if (draft.before == null) {
+        if (sketch.before == null) {
             return;
         }
-        for (Referrers.Found found : Referrers.of(draft)) {
+        for (Referrers.Found found : Referrers.of(sketch)) {
             ForeignKey key = found.key();
-            if (!found.referenced().contains(null) && isUnique(draft, found.referenced())) {
+            if (!found.referenced().contains(null) && isUnique(sketch, found.referenced())) {
                 continue;
             }
             if (!cascades) {
-                throw found.dependency("this key of \"" + draft.before.name() + "\"", position);
+                throw found.dependency("this key of \"" + sketch.before.name() + "\"", position);
             } else if (found.child() == null) {
-                draft.constraints.remove(key);
+                sketch.constraints.remove(key);
             } else {
-                draft.dropped.add(new Follower(found.readableChild().name(), key.name(), null, List.of()));
+                sketch.dropped.add(new Follower(found.readableChild().name(), key.name(), null, List.of()));
             }
         }
     }
@@ -431,7 +432,7 @@ final class ConstraintAlterations {
     }
 
     private List<String> thoseOf(String column) {
-        return draft.constraints.stream()
+        return sketch.constraints.stream()
                 .filter(constraint -> columns(constraint).contains(column))
                 .sorted(Comparator.comparing(constraint -> !(constraint instanceof ForeignKey)))
                 .map(TableConstraint::name)
@@ -442,23 +443,23 @@ final class ConstraintAlterations {
         for (List<String> names = thoseOf(column); !names.isEmpty(); names = thoseOf(column)) {
             remove(names.get(0), cascades, position);
         }
-        draft.constraints.stream()
-                .filter(each -> each instanceof TableConstraint.Unique && draft.notes.includes(each.name(), column))
+        sketch.constraints.stream()
+                .filter(each -> each instanceof TableConstraint.Unique && sketch.notes.includes(each.name(), column))
                 .toList()
                 .forEach(unique -> remove(unique.name(), cascades, position));
-        if (draft.key.contains(column)) {
+        if (sketch.key.contains(column)) {
             setKey(List.of(), cascades, position);
         }
     }
 
     /** Follows a column whose values may change. */
     void rebuildThoseOf(String column) {
-        draft.rebuilt.addAll(thoseOf(column));
+        sketch.rebuilt.addAll(thoseOf(column));
         for (String name : thoseOf(column)) {
-            if (draft.notes.isValidated(name)) {
-                draft.checked.add(name);
+            if (sketch.notes.isValidated(name)) {
+                sketch.checked.add(name);
             } else {
-                draft.binding
+                sketch.binding
                         .warnings()
                         .add(
                                 new Execution.Warning(
@@ -473,13 +474,13 @@ final class ConstraintAlterations {
     void validate(Identifier constraint) {
         String name = Optional.ofNullable(findAsListed(constraint))
                 .orElseThrow(() -> unknown(constraint.text(), constraint.position()));
-        draft.checked.add(name);
+        sketch.checked.add(name);
     }
 
     /** In the dialect sql, RENAME CONSTRAINT also takes an index. */
     void requireConstraint(Identifier written) {
-        String name = draft.names().areExact() ? findAsListed(written) : null;
-        if (draft.names().areExact() && (name == null || !countsAsConstraint(name))) {
+        String name = sketch.names().areExact() ? findAsListed(written) : null;
+        if (sketch.names().areExact() && (name == null || !countsAsConstraint(name))) {
             throw unknown(written.text(), written.position());
         }
     }
@@ -493,12 +494,13 @@ final class ConstraintAlterations {
                     .inHandlers(index == null ? HandlerState.DUPLICATE_OBJECT : HandlerState.DUPLICATE_INDEX);
         } else if (constraint == null && index == null) {
             throw unknown(part.text(), part.position());
-        } else if (draft.keyName().equals(constraint) && hasDeclaredKey()) {
+        } else if (sketch.keyName().equals(constraint) && hasDeclaredKey()) {
             nameKey(name.text());
         }
-        draft.notes.rename(Objects.requireNonNullElse(constraint, index), name.text());
-        draft.constraints.replaceAll(each -> each.name().equals(constraint) ? each.with(name.text(), each.id()) : each);
-        for (Set<String> names : List.of(draft.checked, draft.rebuilt)) {
+        sketch.notes.rename(Objects.requireNonNullElse(constraint, index), name.text());
+        sketch.constraints.replaceAll(
+                each -> each.name().equals(constraint) ? each.with(name.text(), each.id()) : each);
+        for (Set<String> names : List.of(sketch.checked, sketch.rebuilt)) {
             if (names.remove(constraint)) {
                 names.add(name.text());
             }
@@ -510,11 +512,11 @@ final class ConstraintAlterations {
 
     /** Lets the foreign keys follow renamed columns. */
     void follow(UnaryOperator<String> names) {
-        draft.constraints.replaceAll(constraint -> constraint instanceof ForeignKey key
+        sketch.constraints.replaceAll(constraint -> constraint instanceof ForeignKey key
                 ? key.from(key.columns().stream().map(names).toList(), key.hasLinks())
                         .to(
                                 key.parent(),
-                                key.parent().equals(draft.name)
+                                key.parent().equals(sketch.name)
                                         ? key.referenced().stream().map(names).toList()
                                         : key.referenced())
                 : constraint);
@@ -522,7 +524,7 @@ final class ConstraintAlterations {
 
     private TableConstraint existing(Identifier written) {
         String name = find(written);
-        return draft.constraints.stream()
+        return sketch.constraints.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> unknown(written.text(), written.position()));
@@ -535,7 +537,7 @@ final class ConstraintAlterations {
                     "only a foreign key can be deferred",
                     set.constraint().position());
         }
-        Collections.replaceAll(draft.constraints, key, key.withTiming(set.timing()));
+        Collections.replaceAll(sketch.constraints, key, key.withTiming(set.timing()));
     }
 
     /** Makes a constraint of a unique index. */
@@ -562,7 +564,7 @@ final class ConstraintAlterations {
             remove(unique.name(), false, adopt.position());
             return;
         }
-        Collections.replaceAll(draft.constraints, unique, unique.asConstraint());
+        Collections.replaceAll(sketch.constraints, unique, unique.asConstraint());
         if (!unique.name().equals(find(name))) {
             rename(adopt.index(), name);
         }

@@ -417,10 +417,10 @@ public final class DefinitionBinder {
     }
 
     private boolean hasIndex(SqlTable table, Identifier index) {
-        TableDraft draft = new TableDraft(binding, table);
+        TableSketch sketch = new TableSketch(binding, table);
         Stream<String> names = Stream.concat(
-                draft.indexNames().stream(), draft.indexes.stream().map(IndexDefinition::name));
-        return draft.names()
+                sketch.indexNames().stream(), sketch.indexes.stream().map(IndexDefinition::name));
+        return sketch.names()
                         .find(
                                 new Identifier(TableKeys.indexName(index.text()), index.quoted(), index.position()),
                                 names.map(TableKeys::indexName).distinct().toList())

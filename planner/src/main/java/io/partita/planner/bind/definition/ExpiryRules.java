@@ -14,35 +14,35 @@ import org.jspecify.annotations.Nullable;
 
 /** What a definition must mind where rows expire: the store reads a number of seconds, and minds foreign keys only under {@code constraints = 'always'}. */
 final class ExpiryRules {
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final @Nullable TimeToLive given;
 
-    private ExpiryRules(TableDraft draft, @Nullable TimeToLive given) {
-        this.draft = draft;
+    private ExpiryRules(TableSketch sketch, @Nullable TimeToLive given) {
+        this.sketch = sketch;
         this.given = given;
     }
 
     /** Checks what the statement changes. It asks the store for a time to live only where that matters. */
-    static void check(TableDraft draft, TableSwitches switches, Position position) {
-        ExpiryRules rules = new ExpiryRules(draft, switches.timeToLive());
-        draft.columns.forEach(slot -> rules.checkType(slot, position));
+    static void check(TableSketch sketch, TableSwitches switches, Position position) {
+        ExpiryRules rules = new ExpiryRules(sketch, switches.timeToLive());
+        sketch.columns.forEach(slot -> rules.checkType(slot, position));
         rules.warnOfOrphans();
     }
 
     /** A document table may declare a time over the numbers that an application writes, so it only gets a warning. */
-    private void checkType(TableDraft.Slot slot, Position position) {
+    private void checkType(TableSketch.Slot slot, Position position) {
         AttributeType type = slot.definition.type();
-        if (draft.before == null
+        if (sketch.before == null
                 || type == AttributeType.N
                 || type == AttributeType.NULL
-                || draft.before.definition().columns().stream()
+                || sketch.before.definition().columns().stream()
                         .anyMatch(former -> former.name().equals(slot.name()) && former.type() == type)
-                || !expiry(draft.name).equals(Optional.of(slot.name()))) {
+                || !expiry(sketch.name).equals(Optional.of(slot.name()))) {
             return;
         }
         String cause = "rows expire by " + slot.name() + " only while it holds a number, and "
                 + slot.definition.typeName() + " is stored as a " + type.words();
-        if (draft.isSqlTable()) {
+        if (sketch.isSqlTable()) {
             throw Refusal.invalid(
                     cause + "; keep a type of numbers, or first run ALTER TABLE .. SET (ttl = NULL)", position);
         }
@@ -50,23 +50,23 @@ final class ExpiryRules {
     }
 
     private void warnOfOrphans() {
-        for (TableConstraint constraint : draft.constraints) {
+        for (TableConstraint constraint : sketch.constraints) {
             if (constraint instanceof ForeignKey key
                     && key.isEnforced()
                     && isNew(key)
                     && expiry(key.parent()).isPresent()) {
-                warnOfOrphans(draft.name, key);
+                warnOfOrphans(sketch.name, key);
             }
         }
         if (given != null && given.attribute() != null) {
-            Referrers.of(draft)
+            Referrers.of(sketch)
                     .forEach(found -> warnOfOrphans(
-                            found.child() == null ? draft.name : found.child().name(), found.key()));
+                            found.child() == null ? sketch.name : found.child().name(), found.key()));
         }
     }
 
     private boolean isNew(ForeignKey key) {
-        return draft.before == null || !draft.before.rules().constraints().contains(key);
+        return sketch.before == null || !sketch.before.rules().constraints().contains(key);
     }
 
     private void warnOfOrphans(String child, ForeignKey key) {
@@ -78,26 +78,26 @@ final class ExpiryRules {
     }
 
     private boolean isStrict(String table) {
-        boolean isOwn = table.equals(draft.name) || (draft.before != null && table.equals(draft.before.name()));
+        boolean isOwn = table.equals(sketch.name) || (sketch.before != null && table.equals(sketch.before.name()));
         return isOwn
-                ? GatedTables.ALWAYS.equals(draft.options.get(GatedTables.OPTION))
-                : GatedTables.isStrict(draft.binding.catalog().table(table).definition());
+                ? GatedTables.ALWAYS.equals(sketch.options.get(GatedTables.OPTION))
+                : GatedTables.isStrict(sketch.binding.catalog().table(table).definition());
     }
 
     /** The attribute by which the rows of a table expire after the statement. */
     private Optional<String> expiry(String table) {
-        boolean isOwn = table.equals(draft.name);
-        if (isOwn && (given != null || draft.before == null)) {
+        boolean isOwn = table.equals(sketch.name);
+        if (isOwn && (given != null || sketch.before == null)) {
             return Optional.ofNullable(given).map(TimeToLive::attribute);
         }
-        return Permitted.answer(() -> draft.binding
+        return Permitted.answer(() -> sketch.binding
                         .catalog()
-                        .timeToLive(isOwn ? draft.before.name() : table)
+                        .timeToLive(isOwn ? sketch.before.name() : table)
                         .attribute())
                 .findFirst();
     }
 
     private void warn(String message) {
-        draft.binding.warnings().add(new Execution.Warning(Execution.Warning.EXPIRY, message));
+        sketch.binding.warnings().add(new Execution.Warning(Execution.Warning.EXPIRY, message));
     }
 }

@@ -4,15 +4,15 @@ import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import java.util.List;
 
-/** The generated columns of a draft. */
-record GeneratedColumns(TableDraft draft) {
+/** The generated columns of a sketch. */
+record GeneratedColumns(TableSketch sketch) {
 
     /** Takes the expression of a declaration, if it has one. All columns that it reads are declared by now. */
     void declare(Statement.ColumnDeclaration column) {
@@ -21,15 +21,15 @@ record GeneratedColumns(TableDraft draft) {
         } else if (column.defaultValue().isPresent() || column.identity().isPresent() || column.stampsUpdates()) {
             throw Refusal.invalid("a generated column has no DEFAULT, identity or ON UPDATE", column.position());
         }
-        Slot slot = draft.existing(column.name());
-        slot.generated = draft.text(column.generated().get(), false, true);
+        Slot slot = sketch.existing(column.name());
+        slot.generated = sketch.text(column.generated().get(), false, true);
         slot.definition = slot.definition.withDefault(null);
         // The rules of the changed table compute the value, from the other columns as they are going to be.
         slot.computed = new Scalar.Missing();
     }
 
     void dropExpression(Alteration.DropExpression drop) {
-        Slot slot = draft.existing(drop.column());
+        Slot slot = sketch.existing(drop.column());
         if (slot.generated == null && !drop.ifExists()) {
             throw Refusal.invalid(
                     "column " + slot.name() + " is not generated", drop.column().position());
@@ -39,7 +39,7 @@ record GeneratedColumns(TableDraft draft) {
 
     /** The generated columns that read a column. */
     List<Slot> reading(Slot input) {
-        return draft.columns.stream()
+        return sketch.columns.stream()
                 .filter(slot -> RuleText.columns(slot.generated).contains(input.name()))
                 .toList();
     }
@@ -54,10 +54,10 @@ record GeneratedColumns(TableDraft draft) {
         });
     }
 
-    /** Checks a finished draft. */
+    /** Checks a finished sketch. */
     void check(Position position) {
         for (Slot slot :
-                draft.columns.stream().filter(each -> each.generated != null).toList()) {
+                sketch.columns.stream().filter(each -> each.generated != null).toList()) {
             if (!reading(slot).isEmpty()) {
                 throw new QueryException(
                         QueryErrorCode.INVALID_DEFINITION,
@@ -67,7 +67,7 @@ record GeneratedColumns(TableDraft draft) {
             } else if (slot.definition.byDefault() != null) {
                 throw Refusal.invalid(
                         "column " + slot.name() + " is generated, and so has no DEFAULT or identity", position);
-            } else if (draft.key.contains(slot.name())) {
+            } else if (sketch.key.contains(slot.name())) {
                 throw BindingRefusals.unsupported(
                         "the generated column " + slot.name() + " is not supported in the primary key; make it UNIQUE",
                         position);

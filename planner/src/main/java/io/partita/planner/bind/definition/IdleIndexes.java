@@ -11,18 +11,18 @@ import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The indexes of a draft that have no effect. Only their names are kept, for the migrations that rename or drop them. */
-record IdleIndexes(TableDraft draft) {
+/** The indexes of a sketch that have no effect. Only their names are kept, for the migrations that rename or drop them. */
+record IdleIndexes(TableSketch sketch) {
 
     /** Whether an index searches within values, or is on whole documents, which no key can hold. */
     boolean takes(Statement.IndexDeclaration index, boolean isUnique) {
         return index.method().isPresent()
                 || (!isUnique
-                        && draft.binding.has(Meaning.WIDER_DEFINITIONS)
+                        && sketch.binding.has(Meaning.WIDER_DEFINITIONS)
                         && index.columns().stream()
                                 .anyMatch(column -> column.value() instanceof Expression.PathExpression path
                                         && path.steps().isEmpty()
-                                        && draft.find(path.root())
+                                        && sketch.find(path.root())
                                                 .filter(slot -> !slot.isPackable())
                                                 .isPresent()));
     }
@@ -33,23 +33,23 @@ record IdleIndexes(TableDraft draft) {
         }
         List<String> columns = index.columns().stream()
                 .flatMap(column -> RuleText.roots(column.value()).stream())
-                .map(draft.scope()::name)
+                .map(sketch.scope()::name)
                 .distinct()
                 .toList();
         String name =
-                index.name().map(this::free).orElseGet(() -> draft.madeNames().ofIndex(index));
-        draft.idleIndexes.put(name, columns);
-        draft.notes.index(name, index);
-        draft.binding.warnWithoutEffect(
+                index.name().map(this::free).orElseGet(() -> sketch.madeNames().ofIndex(index));
+        sketch.idleIndexes.put(name, columns);
+        sketch.notes.index(name, index);
+        sketch.binding.warnWithoutEffect(
                 index.method().map(method -> "USING " + method).orElse("an index on JSON or an array"),
                 "the index " + name + " is not built, and queries find the same rows without it");
     }
 
     String free(Identifier name) {
-        if (draft.names().find(name, draft.partNames()) != null) {
+        if (sketch.names().find(name, sketch.partNames()) != null) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
-                    "table \"" + draft.name + "\" has an index \"" + name.text() + "\" already",
+                    "table \"" + sketch.name + "\" has an index \"" + name.text() + "\" already",
                     name.position());
         }
         return name.text();
@@ -57,17 +57,17 @@ record IdleIndexes(TableDraft draft) {
 
     @Nullable
     String find(Identifier name) {
-        return draft.names().find(name, draft.idleIndexes.keySet());
+        return sketch.names().find(name, sketch.idleIndexes.keySet());
     }
 
     /** Takes a change if it drops or renames such an index. */
     boolean change(Alteration alteration) {
         if (alteration instanceof Alteration.RenameConstraint rename && find(rename.constraint()) != null) {
-            draft.notes.rename(find(rename.constraint()), rename.name().text());
-            draft.idleIndexes.put(free(rename.name()), draft.idleIndexes.remove(find(rename.constraint())));
+            sketch.notes.rename(find(rename.constraint()), rename.name().text());
+            sketch.idleIndexes.put(free(rename.name()), sketch.idleIndexes.remove(find(rename.constraint())));
             return true;
         }
         return alteration instanceof Alteration.DropTableIndex drop
-                && draft.idleIndexes.remove(find(drop.index())) != null;
+                && sketch.idleIndexes.remove(find(drop.index())) != null;
     }
 }

@@ -9,7 +9,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
@@ -28,24 +28,24 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds, drops and converts the indexes of a draft. */
+/** Adds, drops and converts the indexes of a sketch. */
 final class IndexAlterations {
     private static final int MOST_PARTS = 32;
     private static final int SHORTEST_NAME = 3;
 
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final IndexLayout layout;
 
-    IndexAlterations(TableDraft draft) {
-        this.draft = draft;
-        this.layout = new IndexLayout(draft);
+    IndexAlterations(TableSketch sketch) {
+        this.sketch = sketch;
+        this.layout = new IndexLayout(sketch);
     }
 
     /** The columns and expressions of a declaration, as text. */
     List<String> parts(IndexDeclaration index) {
         List<String> parts = new ArrayList<>();
         for (Statement.IndexColumn column : index.columns()) {
-            String part = draft.text(column.value(), false, true);
+            String part = sketch.text(column.value(), false, true);
             if (parts.contains(part) || parts.size() == MOST_PARTS) {
                 throw Refusal.invalid(
                         parts.contains(part)
@@ -59,11 +59,11 @@ final class IndexAlterations {
     }
 
     Optional<IndexDefinition> find(Identifier name) {
-        String found = draft.names()
+        String found = sketch.names()
                 .find(
                         new Identifier(TableKeys.indexName(name.text()), name.quoted(), name.position()),
-                        draft.indexes.stream().map(IndexDefinition::name).toList());
-        return draft.indexes.stream()
+                        sketch.indexes.stream().map(IndexDefinition::name).toList());
+        return sketch.indexes.stream()
                 .filter(index -> index.name().equals(found))
                 .findFirst();
     }
@@ -71,8 +71,8 @@ final class IndexAlterations {
     /** Adds an index, and returns its name. */
     String add(IndexDeclaration index) {
         index.name()
-                .filter(name -> new IdleIndexes(draft).find(name) != null
-                        || new VectorIndexAlterations(draft).find(name) != null)
+                .filter(name -> new IdleIndexes(sketch).find(name) != null
+                        || new VectorIndexAlterations(sketch).find(name) != null)
                 .ifPresent(name -> {
                     throw taken(name, name.text());
                 });
@@ -82,25 +82,25 @@ final class IndexAlterations {
                 }));
         String name = index.name()
                 .map(Identifier::text)
-                .orElseGet(() -> draft.madeNames().ofIndex(index));
+                .orElseGet(() -> sketch.madeNames().ofIndex(index));
         String stored = TableKeys.indexName(name);
         refuseKeyIndex(stored, index.position());
         requireDeclared(index);
-        draft.notes.index(name, index);
+        sketch.notes.index(name, index);
         IndexBinder binder =
-                new IndexBinder(() -> KeyLayout.schema(draft), new KnownAttributeTypes(draft.scope()::columns));
+                new IndexBinder(() -> KeyLayout.schema(sketch), new KnownAttributeTypes(sketch.scope()::columns));
         Optional<OrderedOption> option = OrderedOption.among(index.options());
-        boolean isOrdered = option.map(OrderedOption::value).orElse(draft.ordersIndexes());
-        if (index.kind() == Statement.IndexKind.LOCAL && draft.before != null) {
+        boolean isOrdered = option.map(OrderedOption::value).orElse(sketch.ordersIndexes());
+        if (index.kind() == Statement.IndexKind.LOCAL && sketch.before != null) {
             throw Refusal.invalid(
                     "a local index can only be declared with its table, in CREATE TABLE; make it GLOBAL",
                     index.position());
         } else if (isSpeltForStore(index)) {
             IndexDefinition bound = binder.bind(index, stored);
-            if (isOrdered && !draft.storeOrdersKeys()) {
+            if (isOrdered && !sketch.storeOrdersKeys()) {
                 throw IndexLayout.withoutBuckets(option.orElseThrow().position());
             }
-            draft.indexes.add(
+            sketch.indexes.add(
                     isOrdered && bound.isGlobal() ? withKey(bound, bound.key().inOrder()) : bound);
         } else {
             layout.add(
@@ -108,7 +108,7 @@ final class IndexAlterations {
                             stored,
                             parts(index),
                             index.where()
-                                    .map(where -> draft.text(where, true, true))
+                                    .map(where -> sketch.text(where, true, true))
                                     .orElse(null),
                             binder.projection(index.projection())),
                     isOrdered,
@@ -119,61 +119,62 @@ final class IndexAlterations {
 
     /** An index of a closed table names only its columns, and attributes whose type it declares. */
     private void requireDeclared(IndexDeclaration index) {
-        if (draft.isSqlTable()
-                && draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
-                && TableTraits.CLOSED.equals(draft.options.get(TableTraits.COLUMNS_TAG))) {
+        if (sketch.isSqlTable()
+                && sketch.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
+                && TableTraits.CLOSED.equals(sketch.options.get(TableTraits.COLUMNS_TAG))) {
             index.projection()
                     .ifPresent(clause ->
-                            clause.included().stream().map(draft.names()::read).forEach(draft.scope()::name));
+                            clause.included().stream().map(sketch.names()::read).forEach(sketch.scope()::name));
             index.columns().stream()
                     .filter(column -> column.type().isEmpty() && index.kind() == Statement.IndexKind.DEFAULT)
-                    .flatMap(column -> RuleText.roots(draft.scope().unqualified(column.value())).stream())
-                    .map(draft.names()::read)
-                    .forEach(draft.scope()::name);
+                    .flatMap(column -> RuleText.roots(sketch.scope().unqualified(column.value())).stream())
+                    .map(sketch.names()::read)
+                    .forEach(sketch.scope()::name);
         }
     }
 
     private QueryException taken(Identifier name, String existing) {
-        if (draft.before == null) {
+        if (sketch.before == null) {
             return Refusal.twice("index", name);
         }
         return existing.equals(name.text())
                 ? new QueryException(
                         QueryErrorCode.DUPLICATE_TABLE,
-                        "table \"" + draft.name + "\" has an index \"" + existing + "\" already")
+                        "table \"" + sketch.name + "\" has an index \"" + existing + "\" already")
                 : DefinedNames.taken(name, "index", existing);
     }
 
     /** Whether the statement says what the key attributes are, or has to, because they are not declared. */
     private boolean isSpeltForStore(IndexDeclaration index) {
-        return !draft.isSqlTable()
+        return !sketch.isSqlTable()
                 || index.kind() != Statement.IndexKind.DEFAULT
                 || index.columns().stream()
                         .anyMatch(column -> column.key().isPresent()
                                 || column.type().isPresent()
                                 || (column.value() instanceof Expression.PathExpression path
                                         && path.steps().isEmpty()
-                                        && draft.find(path.root()).isEmpty()));
+                                        && sketch.find(path.root()).isEmpty()));
     }
 
     /** Gives each unique constraint its index, or takes it away if the table has {@code unique_indexes = false}. */
     void serveUniques(Position position) {
-        boolean hasIndexes = TableTraits.indexesUniques(draft.options);
-        if (!hasIndexes && !draft.isSqlTable()) {
+        boolean hasIndexes = TableTraits.indexesUniques(sketch.options);
+        if (!hasIndexes && !sketch.isSqlTable()) {
             throw Refusal.invalid(
-                    "unique_indexes = false needs a SQL table, and \"" + draft.name
+                    "unique_indexes = false needs a SQL table, and \"" + sketch.name
                             + "\" is a document table; leave the option out",
                     position);
         }
-        for (int i = 0; i < draft.constraints.size(); i++) {
-            if (draft.constraints.get(i) instanceof TableConstraint.Unique unique) {
+        for (int i = 0; i < sketch.constraints.size(); i++) {
+            if (sketch.constraints.get(i) instanceof TableConstraint.Unique unique) {
                 boolean keepsIndex = hasIndexes || unique.isIndex() || !unique.isEnforced();
                 if (keepsIndex) {
                     serve(unique, position);
                 } else {
                     dropIndexOf(unique, position);
                 }
-                draft.constraints.set(i, unique.withUnindexed(!keepsIndex && DraftResult.needsGuards(draft, unique)));
+                sketch.constraints.set(
+                        i, unique.withUnindexed(!keepsIndex && SketchResult.needsGuards(sketch, unique)));
             }
         }
     }
@@ -181,8 +182,8 @@ final class IndexAlterations {
     private void dropIndexOf(TableConstraint.Unique unique, Position position) {
         String name = TableKeys.indexName(unique.name());
         boolean isOfUser = unique.isUnindexed()
-                || (unique.id() == TableConstraint.NO_GUARDS && DraftResult.needsGuards(draft, unique));
-        if (isOfUser && draft.indexes.stream().anyMatch(index -> index.name().equals(name))) {
+                || (unique.id() == TableConstraint.NO_GUARDS && SketchResult.needsGuards(sketch, unique));
+        if (isOfUser && sketch.indexes.stream().anyMatch(index -> index.name().equals(name))) {
             throw Refusal.invalid(
                     "the index " + name
                             + " has the name of a unique constraint, and the table has unique_indexes = false; choose another name",
@@ -195,22 +196,22 @@ final class IndexAlterations {
     private void serve(TableConstraint.Unique unique, Position position) {
         String name = TableKeys.indexName(unique.name());
         boolean isKey = Set.copyOf(unique.parts())
-                .equals(draft.key.stream().map(RuleText::ofName).collect(Collectors.toSet()));
-        boolean isPossible = draft.isSqlTable()
+                .equals(sketch.key.stream().map(RuleText::ofName).collect(Collectors.toSet()));
+        boolean isPossible = sketch.isSqlTable()
                 || (unique.parts().size() <= 2
                         && unique.parts().stream()
                                 .allMatch(part ->
                                         layout.slot(part).filter(Slot::isPlain).isPresent()));
         if (!isKey
                 && isPossible
-                && !draft.hasDocuments(unique.parts())
+                && !sketch.hasDocuments(unique.parts())
                 && unique.isEnforced()
-                && draft.globalIndexes() < draft.mostIndexes()
-                && draft.indexes.stream().noneMatch(index -> index.name().equals(name))
-                && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnEngine())) {
+                && sketch.globalIndexes() < sketch.mostIndexes()
+                && sketch.indexes.stream().noneMatch(index -> index.name().equals(name))
+                && (name.length() >= SHORTEST_NAME || sketch.binding.catalog().isOnEngine())) {
             layout.add(
                     new IndexLayout.Declared(name, unique.parts(), unique.condition(), IndexProjection.ALL),
-                    draft.ordersIndexes(),
+                    sketch.ordersIndexes(),
                     position);
         }
     }
@@ -218,7 +219,7 @@ final class IndexAlterations {
     /** Takes the option of a global index. Where it can, the index keeps its attributes, so that no row is rewritten. */
     void order(IndexDefinition index, OrderedOption option) {
         KeySchema key = index.key();
-        boolean wantsBuckets = option.value() && !draft.storeOrdersKeys();
+        boolean wantsBuckets = option.value() && !sketch.storeOrdersKeys();
         if (Ordering.isOrdered(key) == option.value() && IndexBuckets.areIn(key) == wantsBuckets) {
             return;
         } else if (wantsBuckets && !layout.isDeclarable(index)) {
@@ -230,19 +231,19 @@ final class IndexAlterations {
         if (wantsBuckets || IndexBuckets.areIn(key) || (!key.nullable().isEmpty() && layout.losesRows(key.hashed()))) {
             layout.add(layout.declarationOf(index), option.value(), option.position());
         } else if (option.value()) {
-            draft.indexes.add(withKey(index, layout.isDeclarable(index) ? layout.ordered(key) : key.inOrder()));
+            sketch.indexes.add(withKey(index, layout.isDeclarable(index) ? layout.ordered(key) : key.inOrder()));
         } else {
-            draft.indexes.add(withKey(index, key.hashed()));
+            sketch.indexes.add(withKey(index, key.hashed()));
         }
     }
 
     /** The attributes of the table's key are never NULL in an index. Those that a change takes out of the key may be from then on. */
     void followKey(KeySchema tableKey) {
-        Predicate<String> wasInKey = column -> draft.slot(column)
+        Predicate<String> wasInKey = column -> sketch.slot(column)
                 .filter(slot ->
-                        slot.origin != null && draft.before.definition().key().contains(slot.origin))
+                        slot.origin != null && sketch.before.definition().key().contains(slot.origin))
                 .isPresent();
-        draft.indexes.replaceAll(index -> !index.key().ordered()
+        sketch.indexes.replaceAll(index -> !index.key().ordered()
                 ? index
                 : withKey(
                         index,
@@ -263,28 +264,28 @@ final class IndexAlterations {
         if (name.equals(Ordering.KEY_INDEX)) {
             throw Refusal.invalid(
                     "the index " + name + " belongs to the option ordered of its table; use ALTER TABLE "
-                            + RuleText.ofName(draft.name) + " SET (ordered = true) or SET (ordered = false)",
+                            + RuleText.ofName(sketch.name) + " SET (ordered = true) or SET (ordered = false)",
                     position);
         }
     }
 
-    /** Refuses a draft with more global indexes than a table takes, before the statement has changed anything. */
+    /** Refuses a sketch with more global indexes than a table takes, before the statement has changed anything. */
     void checkCount(Position position) {
-        int most = draft.mostIndexes();
+        int most = sketch.mostIndexes();
         // Amazon raises the limit on request, so a table may be beyond it already.
-        boolean grows = draft.before == null
-                || draft.indexes.size() > draft.before.definition().indexes().size();
-        if (draft.globalIndexes() <= most || !grows) {
+        boolean grows = sketch.before == null
+                || sketch.indexes.size() > sketch.before.definition().indexes().size();
+        if (sketch.globalIndexes() <= most || !grows) {
             return;
         }
-        String doubled = draft.indexes.stream()
+        String doubled = sketch.indexes.stream()
                 .map(IndexDefinition::name)
                 .filter(name -> name.endsWith(TableKeys.SIBLING))
                 .map(name -> name.substring(0, name.length() - TableKeys.SIBLING.length()))
                 .collect(Collectors.joining(", "));
         throw new QueryException(
                 QueryErrorCode.LIMIT_EXCEEDED,
-                "table \"" + draft.name + "\" can have at most " + most
+                "table \"" + sketch.name + "\" can have at most " + most
                         + " global indexes, with those of its unique constraints; drop one"
                         + (doubled.isEmpty()
                                 ? ""
@@ -295,13 +296,13 @@ final class IndexAlterations {
 
     /** Removes an index and its sibling. */
     void remove(String name) {
-        draft.indexes.removeIf(
+        sketch.indexes.removeIf(
                 index -> index.name().equals(name) || index.name().equals(name + TableKeys.SIBLING));
     }
 
     void rename(String name, String newName) {
         Stream.of(name, newName).forEach(each -> refuseKeyIndex(each, Position.NONE));
-        draft.indexes.replaceAll(index -> index.name().equals(name)
+        sketch.indexes.replaceAll(index -> index.name().equals(name)
                         || index.name().equals(name + TableKeys.SIBLING)
                 ? new IndexDefinition(
                         newName + index.name().substring(name.length()), index.scope(), index.key(), index.projection())
@@ -309,33 +310,33 @@ final class IndexAlterations {
     }
 
     private List<IndexDefinition> thoseOf(String column) {
-        return draft.indexes.stream()
+        return sketch.indexes.stream()
                 .filter(index -> !index.name().endsWith(TableKeys.SIBLING))
                 .filter(index -> Stream.concat(
-                                TableKeys.parts(index.key().attributes(), draft.packed).stream(),
-                                Stream.ofNullable(TableKeys.condition(index.key(), draft.packed)))
+                                TableKeys.parts(index.key().attributes(), sketch.packed).stream(),
+                                Stream.ofNullable(TableKeys.condition(index.key(), sketch.packed)))
                         .anyMatch(text -> RuleText.columns(text).contains(column)))
                 .toList();
     }
 
     void dropThoseOf(String column) {
-        draft.idleIndexes.values().removeIf(columns -> columns.contains(column));
-        draft.vectorIndexes.removeIf(index -> index.attributes().contains(column));
+        sketch.idleIndexes.values().removeIf(columns -> columns.contains(column));
+        sketch.vectorIndexes.removeIf(index -> index.attributes().contains(column));
         thoseOf(column).forEach(index -> remove(index.name()));
-        draft.indexes.stream()
+        sketch.indexes.stream()
                 .map(IndexDefinition::name)
-                .filter(name -> draft.notes.includes(name, column))
+                .filter(name -> sketch.notes.includes(name, column))
                 .toList()
                 .forEach(this::remove);
     }
 
     /** Follows a column that has another type, or may be NULL now. */
     void layOutAgain(String column) {
-        Slot slot = draft.slot(column).orElseThrow();
+        Slot slot = sketch.slot(column).orElseThrow();
         for (IndexDefinition index : thoseOf(column)) {
             boolean isSameType = !index.key().contains(column)
                     || (slot.isPlain() && index.key().attributes().contains(slot.attribute()));
-            boolean losesRows = draft.isSqlTable()
+            boolean losesRows = sketch.isSqlTable()
                     && !slot.isRequired()
                     && !index.key().nullable().contains(column)
                     && index.key().sorts().stream().anyMatch(sort -> sort.name().equals(column));
@@ -344,7 +345,7 @@ final class IndexAlterations {
                 layout.add(layout.declarationOf(index), index.key().ordered(), Position.NONE);
                 if (index.key().ordered() && index.key().nullable().isEmpty() && !losesRows) {
                     // A sparse index stays sparse.
-                    draft.indexes.replaceAll(each -> each.name().equals(index.name())
+                    sketch.indexes.replaceAll(each -> each.name().equals(index.name())
                             ? withKey(each, each.key().inOrder(Set.of()))
                             : each);
                 }
@@ -357,7 +358,7 @@ final class IndexAlterations {
         UnaryOperator<List<KeyAttribute>> attributes = list -> list.stream()
                 .map(each -> new KeyAttribute(names.apply(each.name()), each.type()))
                 .toList();
-        draft.indexes.replaceAll(index -> new IndexDefinition(
+        sketch.indexes.replaceAll(index -> new IndexDefinition(
                 index.name(),
                 index.scope(),
                 new KeySchema(
@@ -368,9 +369,9 @@ final class IndexAlterations {
                 new IndexProjection(
                         index.projection().kind(),
                         index.projection().included().stream().map(names).collect(Collectors.toSet()))));
-        draft.vectorIndexes.replaceAll(index -> index.renaming(names));
-        draft.notes.follow(names);
-        draft.idleIndexes.replaceAll(
+        sketch.vectorIndexes.replaceAll(index -> index.renaming(names));
+        sketch.notes.follow(names);
+        sketch.idleIndexes.replaceAll(
                 (name, columns) -> columns.stream().map(names).toList());
     }
 }

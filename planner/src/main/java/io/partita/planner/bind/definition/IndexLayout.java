@@ -8,7 +8,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.syntax.Position;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * row, so that other clients can read and write the index. Otherwise they are packed.
  */
 final class IndexLayout {
-    private final TableDraft draft;
+    private final TableSketch sketch;
 
     /**
      * An index as SQL declares it.
@@ -42,15 +42,15 @@ final class IndexLayout {
     record Declared(
             String name, List<String> parts, @Nullable String condition, IndexProjection projection) {}
 
-    IndexLayout(TableDraft draft) {
-        this.draft = draft;
+    IndexLayout(TableSketch sketch) {
+        this.sketch = sketch;
     }
 
     Declared declarationOf(IndexDefinition index) {
         return new Declared(
                 index.name(),
-                TableKeys.parts(index.key().attributes(), draft.packed),
-                TableKeys.condition(index.key(), draft.packed),
+                TableKeys.parts(index.key().attributes(), sketch.packed),
+                TableKeys.condition(index.key(), sketch.packed),
                 index.projection());
     }
 
@@ -63,7 +63,7 @@ final class IndexLayout {
                                 RuleText.column(part) == null || slot(part).isPresent());
     }
 
-    /** Adds an index to the draft. */
+    /** Adds an index to the sketch. */
     void add(Declared index, boolean isOrdered, Position position) {
         for (String part : index.parts()) {
             slot(part)
@@ -74,10 +74,10 @@ final class IndexLayout {
                 .forEach(text -> warnOfClock(index.name(), text));
         KeySchema key = !isOrdered
                 ? hashed(index)
-                : draft.storeOrdersKeys() ? ordered(hashed(index)) : inBuckets(index, position);
-        draft.indexes.add(new IndexDefinition(index.name(), IndexDefinition.Scope.GLOBAL, key, index.projection()));
-        if (needsSibling(key) && draft.globalIndexes() < draft.mostIndexes()) {
-            draft.indexes.add(new IndexDefinition(
+                : sketch.storeOrdersKeys() ? ordered(hashed(index)) : inBuckets(index, position);
+        sketch.indexes.add(new IndexDefinition(index.name(), IndexDefinition.Scope.GLOBAL, key, index.projection()));
+        if (needsSibling(key) && sketch.globalIndexes() < sketch.mostIndexes()) {
+            sketch.indexes.add(new IndexDefinition(
                     index.name() + TableKeys.SIBLING,
                     IndexDefinition.Scope.GLOBAL,
                     new KeySchema(key.partition(), null),
@@ -91,7 +91,7 @@ final class IndexLayout {
         boolean isPartitionPlain = index.condition() == null && isPlain(parts.get(0));
         boolean areLaterPlain = later.stream().allMatch(this::isPlain)
                 && (later.stream().allMatch(this::isInEveryRow)
-                        ? later.size() <= (draft.binding.catalog().isOnEngine() ? TableValidation.MAX_KEY_PARTS : 1)
+                        ? later.size() <= (sketch.binding.catalog().isOnEngine() ? TableValidation.MAX_KEY_PARTS : 1)
                         : later.size() == 1 && isPartitionPlain);
         KeyAttribute partition = isPartitionPlain
                 ? slot(parts.get(0)).orElseThrow().attribute()
@@ -108,12 +108,12 @@ final class IndexLayout {
     KeySchema ordered(KeySchema key) {
         return key.inOrder(key.attributes().stream()
                 .map(KeyAttribute::name)
-                .filter(attribute -> draft.isSqlTable() && !Hidden.isName(attribute))
+                .filter(attribute -> sketch.isSqlTable() && !Hidden.isName(attribute))
                 .collect(Collectors.toSet()));
     }
 
     private KeySchema inBuckets(Declared index, Position position) {
-        if (!draft.isSqlTable()) {
+        if (!sketch.isSqlTable()) {
             throw withoutBuckets(position);
         }
         return new KeySchema(
@@ -133,7 +133,7 @@ final class IndexLayout {
 
     /** Whether a key lacks the rows that have NULL in a later column. */
     boolean losesRows(KeySchema key) {
-        return draft.isSqlTable()
+        return sketch.isSqlTable()
                 && key.sorts().stream()
                         .map(KeyAttribute::name)
                         .anyMatch(sort -> !Hidden.isName(sort)
@@ -143,22 +143,22 @@ final class IndexLayout {
 
     private boolean needsSibling(KeySchema key) {
         return losesRows(key)
-                && (draft.key.isEmpty()
-                        || !draft.key.get(0).equals(key.partition().name()));
+                && (sketch.key.isEmpty()
+                        || !sketch.key.get(0).equals(key.partition().name()));
     }
 
     Optional<Slot> slot(String part) {
-        return draft.slot(RuleText.column(part));
+        return sketch.slot(RuleText.column(part));
     }
 
     private void warnOfClock(String index, String expression) {
-        Predicate<String> isZoned = column -> draft.slot(column)
-                .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
+        Predicate<String> isZoned = column -> sketch.slot(column)
+                .filter(slot -> TypeNames.ofColumn(slot.definition, sketch.isSqlTable()) == SqlType.TIMESTAMPTZ)
                 .isPresent();
         if (RuleText.columns(expression).stream().anyMatch(isZoned)
                 && SessionClock.isReadBy(
-                        RulesBinder.expression(expression, draft.scope(), draft.binding.catalog()), isZoned)) {
-            draft.binding
+                        RulesBinder.expression(expression, sketch.scope(), sketch.binding.catalog()), isZoned)) {
+            sketch.binding
                     .warnings()
                     .add(
                             new Execution.Warning(
@@ -176,27 +176,27 @@ final class IndexLayout {
                     SqlType type = TypeNames.find(column.definition.typeName());
                     boolean mayBeUnfit = (type == SqlType.STRING || type == SqlType.BINARY)
                             && !column.definition.typeName().equals("UUID")
-                            && !draft.key.stream()
-                                    .limit(draft.key.size() > 2 ? 1 : 2)
+                            && !sketch.key.stream()
+                                    .limit(sketch.key.size() > 2 ? 1 : 2)
                                     .toList()
                                     .contains(column.name());
                     return !mayBeUnfit
-                            || !draft.isSqlTable()
-                            || draft.options.containsKey(TableSchema.ANY_INDEX_KEYS)
-                            || !draft.keepsRules();
+                            || !sketch.isSqlTable()
+                            || sketch.options.containsKey(TableSchema.ANY_INDEX_KEYS)
+                            || !sketch.keepsRules();
                 })
                 .isPresent();
     }
 
     private boolean isInEveryRow(String part) {
         return slot(part)
-                .filter(column -> column.isRequired() || draft.key.contains(column.name()))
+                .filter(column -> column.isRequired() || sketch.key.contains(column.name()))
                 .isPresent();
     }
 
     private KeyAttribute pack(String prefix, List<String> parts, @Nullable String condition) {
-        String attribute = prefix + draft.nextId();
-        draft.packed.put(attribute, new PackedKey(parts, condition));
+        String attribute = prefix + sketch.nextId();
+        sketch.packed.put(attribute, new PackedKey(parts, condition));
         return new KeyAttribute(attribute, AttributeType.B);
     }
 }

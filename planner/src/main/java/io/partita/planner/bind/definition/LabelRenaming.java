@@ -6,7 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Position;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.constraint.KeyPart;
@@ -22,8 +22,8 @@ import io.partita.planner.model.type.EnumType;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Renames a label of one column of a draft: in its rows, its default, and the rules that compare it. */
-record LabelRenaming(TableDraft draft, ConstraintAlterations constraints, EnumFunction.Renaming renaming) {
+/** Renames a label of one column of a sketch: in its rows, its default, and the rules that compare it. */
+record LabelRenaming(TableSketch sketch, ConstraintAlterations constraints, EnumFunction.Renaming renaming) {
 
     void apply(Slot slot, Position position) {
         EnumType type = (EnumType) slot.userType;
@@ -39,9 +39,9 @@ record LabelRenaming(TableDraft draft, ConstraintAlterations constraints, EnumFu
         if (slot.generated != null) {
             slot.generated = TypesInRules.inResults(slot.generated, renaming);
         }
-        draft.editRules(text -> TypesInRules.besideColumn(text, slot.name(), renaming));
+        sketch.editRules(text -> TypesInRules.besideColumn(text, slot.name(), renaming));
         constraints.rebuildThoseOf(slot.name());
-        for (Slot reader : new GeneratedColumns(draft).reading(slot)) {
+        for (Slot reader : new GeneratedColumns(sketch).reading(slot)) {
             reader.computed = new Scalar.Missing();
             constraints.rebuildThoseOf(reader.name());
         }
@@ -49,7 +49,7 @@ record LabelRenaming(TableDraft draft, ConstraintAlterations constraints, EnumFu
 
     /** A constant is evaluated, because the text of an array has its labels within one literal. */
     private String renamed(ColumnDefault.Value byDefault, ColumnDefinition column) {
-        Scalar bound = DefaultBinder.bind(byDefault, draft.binding.catalog(), draft.binding.options());
+        Scalar bound = DefaultBinder.bind(byDefault, sketch.binding.catalog(), sketch.binding.options());
         AttributeValue value = bound.isConstant() ? bound.evaluate(Row.EMPTY, KeyPart.arguments()) : null;
         if (!Truth.isKnown(value) || column.type() != AttributeType.L) {
             return TypesInRules.inResults(byDefault.expression(), renaming);
@@ -60,13 +60,13 @@ record LabelRenaming(TableDraft draft, ConstraintAlterations constraints, EnumFu
 
     /** Two tables cannot change their rows at the same moment. */
     private void refuseKeys(String column, Position position) {
-        if (!draft.isSqlTable() && draft.key.contains(column)) {
-            throw ConstraintAlterations.fixedKey(draft, position);
+        if (!sketch.isSqlTable() && sketch.key.contains(column)) {
+            throw ConstraintAlterations.fixedKey(sketch, position);
         }
         Stream.concat(
-                        draft.before.rules().all(TableConstraint.ForeignKey.class).stream()
+                        sketch.before.rules().all(TableConstraint.ForeignKey.class).stream()
                                 .filter(key -> key.columns().contains(column)),
-                        Referrers.of(draft).stream()
+                        Referrers.of(sketch).stream()
                                 .map(Referrers.Found::key)
                                 .filter(key -> key.referenced().contains(column)))
                 .findFirst()
@@ -74,7 +74,7 @@ record LabelRenaming(TableDraft draft, ConstraintAlterations constraints, EnumFu
                     throw new QueryException(
                             QueryErrorCode.DEPENDENT_OBJECTS,
                             "the foreign key \"" + key.name() + "\" compares the labels in column " + column + " of \""
-                                    + draft.name + "\"; drop that constraint first, and add it again afterwards",
+                                    + sketch.name + "\"; drop that constraint first, and add it again afterwards",
                             position);
                 });
     }

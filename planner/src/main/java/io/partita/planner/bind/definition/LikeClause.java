@@ -9,7 +9,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.LikePart;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
@@ -18,21 +18,21 @@ import io.partita.planner.model.constraint.TableConstraint;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code LIKE table} in CREATE TABLE: copies declarations into a draft. Foreign keys are never copied. */
+/** {@code LIKE table} in CREATE TABLE: copies declarations into a sketch. Foreign keys are never copied. */
 final class LikeClause {
     private final Statement.LikeTable like;
-    private final TableDraft source;
-    private final TableDraft draft;
+    private final TableSketch source;
+    private final TableSketch sketch;
 
-    LikeClause(Statement.LikeTable like, TableDraft draft) {
+    LikeClause(Statement.LikeTable like, TableSketch sketch) {
         this.like = like;
-        this.draft = draft;
-        this.source = new TableDraft(
-                draft.binding,
+        this.sketch = sketch;
+        this.source = new TableSketch(
+                sketch.binding,
                 DefinitionBinder.current(
-                        draft.binding,
-                        draft.binding.table(
-                                DefinedNames.of(draft.binding)
+                        sketch.binding,
+                        sketch.binding.table(
+                                DefinedNames.of(sketch.binding)
                                         .table(like.table())
                                         .name(),
                                 like.table().position())));
@@ -74,7 +74,7 @@ final class LikeClause {
             slot.userType = original.userType;
             slot.alias = original.alias;
             slot.generated = includes(LikePart.GENERATED) ? original.generated : null;
-            draft.columns.add(slot);
+            sketch.columns.add(slot);
             if (column.byDefault() instanceof ColumnDefault.Identity serial && sharesSequence()) {
                 if (includes(LikePart.DEFAULTS)) {
                     slot.definition = slot.definition.withDefault(ColumnSequences.drawing(serial.sequence()));
@@ -90,7 +90,7 @@ final class LikeClause {
             }
         }
         if (includes(LikePart.DEFAULTS)) {
-            draft.stamped.addAll(source.stamped);
+            sketch.stamped.addAll(source.stamped);
         }
     }
 
@@ -98,9 +98,9 @@ final class LikeClause {
     private boolean sharesSequence() {
         boolean isSerial = source.options.containsKey(TableTraits.SERIAL_TAG)
                 && TableTraits.identityRange(source.before.definition()) < 0
-                && (StoredNames.isTemporary(draft.name) || !StoredNames.isTemporary(source.name));
+                && (StoredNames.isTemporary(sketch.name) || !StoredNames.isTemporary(source.name));
 
-        return isSerial && draft.isSqlTable();
+        return isSerial && sketch.isSqlTable();
     }
 
     /** The primary key, if it is copied. */
@@ -120,12 +120,12 @@ final class LikeClause {
     void copyRules() {
         for (TableConstraint constraint : source.constraints) {
             if (constraint instanceof TableConstraint.Check && includes(LikePart.CONSTRAINTS)) {
-                draft.constraints.add(constraint);
+                sketch.constraints.add(constraint);
             } else if (constraint instanceof TableConstraint.Unique unique && includes(LikePart.INDEXES)) {
-                draft.constraints.add(unique.with(
+                sketch.constraints.add(unique.with(
                         unique.isIndex()
                                 ? indexName(unique.name(), unique.parts())
-                                : draft.madeNames()
+                                : sketch.madeNames()
                                         .ofKey(
                                                 unique.parts().stream()
                                                         .flatMap(part -> RuleText.columns(part).stream())
@@ -136,7 +136,7 @@ final class LikeClause {
             }
         }
         if (includes(LikePart.INDEXES)) {
-            source.vectorIndexes.forEach(index -> draft.vectorIndexes.add(
+            source.vectorIndexes.forEach(index -> sketch.vectorIndexes.add(
                     index.withName(TableKeys.indexName(indexName(index.name(), index.attributes())))));
         }
         for (IndexDefinition index : TableKeys.declaredIndexes(source.before.definition())) {
@@ -144,7 +144,7 @@ final class LikeClause {
                     && !Ordering.isKeyIndex(index)
                     && TableKeys.uniqueOf(index, source.constraints).isEmpty()) {
                 List<String> parts = TableKeys.parts(index.key().attributes(), source.packed);
-                new IndexLayout(draft)
+                new IndexLayout(sketch)
                         .add(
                                 new IndexLayout.Declared(
                                         TableKeys.indexName(indexName(index.name(), parts)),
@@ -158,7 +158,7 @@ final class LikeClause {
     }
 
     private String indexName(String original, List<String> parts) {
-        return draft.madeNames()
+        return sketch.madeNames()
                 .ofIndex(
                         parts.stream()
                                 .map(part -> RuleText.column(part) == null

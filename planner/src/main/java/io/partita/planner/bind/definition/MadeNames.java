@@ -21,21 +21,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Names the parts of a draft that a statement leaves without a name: {@code orders_customer_fkey}, and then {@code orders_customer_fkey1}. */
+/** Names the parts of a sketch that a statement leaves without a name: {@code orders_customer_fkey}, and then {@code orders_customer_fkey1}. */
 final class MadeNames {
     /** Where names are not cut as in PostgreSQL, this leaves room for a suffix within the limit of the store. */
     private static final int LONGEST_STEM = 200;
 
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final SharedNames others;
 
-    MadeNames(TableDraft draft) {
-        this.draft = draft;
-        this.others = new SharedNames(draft.binding, draft.name);
+    MadeNames(TableSketch sketch) {
+        this.sketch = sketch;
+        this.others = new SharedNames(sketch.binding, sketch.name);
     }
 
     private boolean areExact() {
-        return draft.names().areExact();
+        return sketch.names().areExact();
     }
 
     /** For a check or a foreign key. */
@@ -77,7 +77,7 @@ final class MadeNames {
     }
 
     private String label(Expression written) {
-        Expression part = draft.scope().unqualified(written);
+        Expression part = sketch.scope().unqualified(written);
         if (part instanceof Expression.FunctionCall call && RuleText.isSwitch(call)) {
             return label(call.arguments().get(0));
         }
@@ -89,43 +89,43 @@ final class MadeNames {
 
     /** The stored name for the sequence of a column, in the case in which the catalog shows it. */
     String ofSequence(String column) {
-        String table = StoredNames.shown(draft.name);
+        String table = StoredNames.shown(sketch.name);
         if (!areExact() || !StoredNames.of(table).equals(table)) {
             // A right on a sequence follows from the stored name of its table.
-            return draft.name + "_" + column + "_seq";
+            return sketch.name + "_" + column + "_seq";
         }
         return others.sequenceKey(first(
                 number -> NameLength.joined(table, column, "seq" + number),
                 name -> others.hasSequence(name)
                         || others.relation(name).isPresent()
-                        || draft.sequences.stream().anyMatch(others.sequenceKey(name)::equalsIgnoreCase)
-                        || (draft.newSequence != null
-                                && draft.newSequence.name().equalsIgnoreCase(others.sequenceKey(name)))));
+                        || sketch.sequences.stream().anyMatch(others.sequenceKey(name)::equalsIgnoreCase)
+                        || (sketch.newSequence != null
+                                && sketch.newSequence.name().equalsIgnoreCase(others.sequenceKey(name)))));
     }
 
-    /** Whether another table, view or sequence keeps a new index of the draft from having a name. */
+    /** Whether another table, view or sequence keeps a new index of the sketch from having a name. */
     boolean isOfRelation(String name) {
         return areExact() && others.relation(name).isPresent();
     }
 
-    /** Refuses the new indexes of a finished draft whose names other objects have. */
+    /** Refuses the new indexes of a finished sketch whose names other objects have. */
     void requireFreeIndexes(Position position) {
         if (!areExact()) {
             return;
         }
-        if (!draft.key.isEmpty()
-                && draft.partIndexNames().contains(draft.keyName())
-                && (draft.before == null
-                        || !new TableDraft(draft.binding, draft.before)
+        if (!sketch.key.isEmpty()
+                && sketch.partIndexNames().contains(sketch.keyName())
+                && (sketch.before == null
+                        || !new TableSketch(sketch.binding, sketch.before)
                                 .partIndexNames()
-                                .contains(draft.keyName()))) {
+                                .contains(sketch.keyName()))) {
             throw SharedNames.taken("the primary key", position);
         }
-        Set<String> names = draft.indexNames();
-        if (draft.before != null) {
-            names.removeAll(new TableDraft(draft.binding, draft.before).indexNames());
+        Set<String> names = sketch.indexNames();
+        if (sketch.before != null) {
+            names.removeAll(new TableSketch(sketch.binding, sketch.before).indexNames());
         }
-        SharedNames beside = draft.before == null ? others : new SharedNames(draft.binding, draft.before.name());
+        SharedNames beside = sketch.before == null ? others : new SharedNames(sketch.binding, sketch.before.name());
         for (String name : names) {
             beside.relation(name).ifPresent(other -> {
                 throw SharedNames.taken(other, position);
@@ -134,8 +134,8 @@ final class MadeNames {
     }
 
     private String free(Collection<String> columns, String suffix, Predicate<String> isOfOther) {
-        String table = StoredNames.shown(draft.name);
-        List<String> own = draft.partNames().stream().map(TableKeys::indexName).toList();
+        String table = StoredNames.shown(sketch.name);
+        List<String> own = sketch.partNames().stream().map(TableKeys::indexName).toList();
         Predicate<String> isOwn = name -> own.contains(TableKeys.indexName(name));
         if (areExact()) {
             return first(

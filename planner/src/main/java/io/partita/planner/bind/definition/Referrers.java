@@ -21,7 +21,7 @@ final class Referrers {
      * A foreign key.
      *
      * @param child null for one of the table itself
-     * @param referenced its columns of the parent, with their names in a draft; null for one that is dropped
+     * @param referenced its columns of the parent, with their names in a sketch; null for one that is dropped
      */
     record Found(@Nullable SqlTable child, ForeignKey key, List<@Nullable String> referenced) {
         boolean isHidden() {
@@ -80,33 +80,33 @@ final class Referrers {
         return of(mayOrphan ? parent.writable(position) : parent, binding);
     }
 
-    /** Those to a draft, its own included, without the ones that the statement has dropped. */
-    static List<Found> of(TableDraft draft) {
+    /** Those to a sketch, its own included, without the ones that the statement has dropped. */
+    static List<Found> of(TableSketch sketch) {
         List<Found> found = new ArrayList<>();
-        for (Found other : draft.before == null ? List.<Found>of() : of(draft.before, draft.binding)) {
-            if (draft.dropped.stream()
+        for (Found other : sketch.before == null ? List.<Found>of() : of(sketch.before, sketch.binding)) {
+            if (sketch.dropped.stream()
                     .noneMatch(gone -> gone.table().equals(other.child().name())
                             && gone.constraint().equals(other.key().name()))) {
                 found.add(new Found(
                         other.child(),
                         other.key(),
                         other.referenced().stream()
-                                .map(column -> now(draft, column))
+                                .map(column -> now(sketch, column))
                                 .toList()));
             }
         }
-        draft.constraints.stream()
-                .filter(each -> each instanceof ForeignKey key && key.parent().equals(draft.name))
+        sketch.constraints.stream()
+                .filter(each -> each instanceof ForeignKey key && key.parent().equals(sketch.name))
                 .forEach(key ->
                         found.add(new Found(null, (ForeignKey) key, new ArrayList<>(((ForeignKey) key).referenced()))));
         return found;
     }
 
-    private static @Nullable String now(TableDraft draft, String column) {
-        return draft.columns.stream()
+    private static @Nullable String now(TableSketch sketch, String column) {
+        return sketch.columns.stream()
                 .filter(slot -> column.equals(slot.origin))
                 .findFirst()
-                .map(TableDraft.Slot::name)
-                .orElse(draft.isSqlTable() ? null : column);
+                .map(TableSketch.Slot::name)
+                .orElse(sketch.isSqlTable() ? null : column);
     }
 }

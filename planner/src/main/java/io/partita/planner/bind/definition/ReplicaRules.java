@@ -74,34 +74,34 @@ final class ReplicaRules {
     }
 
     /** Refuses a new or changed table that is a global one, or refers to one, and does not fit that. */
-    static void check(TableDraft draft, TableDefinition after, boolean movesRows, Position position) {
-        for (TableConstraint constraint : draft.constraints) {
+    static void check(TableSketch sketch, TableDefinition after, boolean movesRows, Position position) {
+        for (TableConstraint constraint : sketch.constraints) {
             if (constraint instanceof TableConstraint.ForeignKey key
                     && key.isEnforced()
-                    && !key.parent().equals(draft.name)
+                    && !key.parent().equals(sketch.name)
                     && isGlobal(DefinitionBinder.current(
-                            draft.binding, draft.binding.catalog().table(key.parent())))) {
-                throw referenced(key.parent(), draft.name, position);
+                            sketch.binding, sketch.binding.catalog().table(key.parent())))) {
+                throw referenced(key.parent(), sketch.name, position);
             }
         }
-        if (draft.before == null || !isGlobal(draft.before)) {
+        if (sketch.before == null || !isGlobal(sketch.before)) {
             return;
         }
         check(after, TableRules.of(after.schema()), position);
         IdentityColumn identity = IdentityColumn.of(after);
-        IdentityColumn former = IdentityColumn.of(draft.before.definition());
-        if (movesRows || !draft.name.equals(draft.before.name())) {
-            throw refusal(draft.before.name(), "another name or other keys; drop its replicas first", position);
+        IdentityColumn former = IdentityColumn.of(sketch.before.definition());
+        if (movesRows || !sketch.name.equals(sketch.before.name())) {
+            throw refusal(sketch.before.name(), "another name or other keys; drop its replicas first", position);
         } else if (identity != null && (former == null || !Objects.equals(identity.range(), former.range()))) {
             throw refusal(
-                    draft.name, "a new identity column, or one of another type; drop its replicas first", position);
-        } else if (!draft.binding.catalog().isOnPartita()
-                && !draft.before
+                    sketch.name, "a new identity column, or one of another type; drop its replicas first", position);
+        } else if (!sketch.binding.catalog().isOnPartita()
+                && !sketch.before
                         .rules()
                         .packed()
                         .keySet()
                         .containsAll(TableRules.of(after.schema()).packed().keySet())) {
-            throw refusal(draft.name, HIDDEN_KEYS, position);
+            throw refusal(sketch.name, HIDDEN_KEYS, position);
         }
     }
 

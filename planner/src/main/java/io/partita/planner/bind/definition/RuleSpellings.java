@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 /** Spells stored expressions for a statement in one dialect. Each is tried with the binder that such a statement would give it. */
 public record RuleSpellings(SqlCatalog catalog, SessionOptions.Dialect dialect) {
     public RuleSpelling of(SqlTable table) {
-        return of(() -> new TableDraft(binding(""), table));
+        return of(() -> new TableSketch(binding(""), table));
     }
 
     public RuleSpelling of(Domain domain) {
-        return of(() -> new DomainDraft(domain, binding("")).table());
+        return of(() -> new DomainSketch(domain, binding("")).table());
     }
 
-    private RuleSpelling of(Supplier<TableDraft> drafts) {
+    private RuleSpelling of(Supplier<TableSketch> sketchs) {
         return new RuleSpelling(text -> written(text, false, null), text -> {
-            TableDraft draft = drafts.get();
-            return written(text, !draft.isSqlTable(), draft.scope());
+            TableSketch sketch = sketchs.get();
+            return written(text, !sketch.isSqlTable(), sketch.scope());
         });
     }
 

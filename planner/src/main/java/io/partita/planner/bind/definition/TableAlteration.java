@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The statements that change one table: ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX. */
 final class TableAlteration {
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final TableDefinition table;
     private final SqlCatalog catalog;
     private final IndexAlterations indexes;
@@ -54,15 +54,15 @@ final class TableAlteration {
         // At other endpoints, a table of another prefix does not show its rules.
         boolean mayHaveRules =
                 !current.definition().rules().isEmpty() || !binding.catalog().isOnPartita();
-        this.draft = new TableDraft(binding, mayHaveRules ? current.writable(Position.NONE) : current);
-        this.table = draft.before.definition();
+        this.sketch = new TableSketch(binding, mayHaveRules ? current.writable(Position.NONE) : current);
+        this.table = sketch.before.definition();
         this.catalog = binding.catalog();
-        this.indexes = new IndexAlterations(draft);
-        this.idleIndexes = new IdleIndexes(draft);
-        this.vectorIndexes = new VectorIndexAlterations(draft);
-        this.constraints = new ConstraintAlterations(draft, indexes);
-        this.columns = new ColumnAlterations(draft, constraints, indexes);
-        this.sequences = new ColumnSequences(draft);
+        this.indexes = new IndexAlterations(sketch);
+        this.idleIndexes = new IdleIndexes(sketch);
+        this.vectorIndexes = new VectorIndexAlterations(sketch);
+        this.constraints = new ConstraintAlterations(sketch, indexes);
+        this.columns = new ColumnAlterations(sketch, constraints, indexes);
+        this.sequences = new ColumnSequences(sketch);
     }
 
     /**
@@ -77,7 +77,7 @@ final class TableAlteration {
                         drop,
                         alterations.subList(i, alterations.size()).stream()
                                 .anyMatch(later -> later instanceof Alteration.AddColumn add
-                                        && draft.find(drop.column())
+                                        && sketch.find(drop.column())
                                                 .filter(slot -> slot.name()
                                                         .equals(add.column()
                                                                 .name()
@@ -97,13 +97,13 @@ final class TableAlteration {
     Plan.Defining bind(Statement.Comment statement) {
         String text = statement.text().filter(given -> !given.isEmpty()).orElse(null);
         if (statement.constraint().isEmpty()) {
-            statement.column().ifPresentOrElse(column -> columns.comment(column, text), () -> draft.comment = text);
+            statement.column().ifPresentOrElse(column -> columns.comment(column, text), () -> sketch.comment = text);
         } else {
             String constraint = constraints.find(statement.constraint().get());
-            if (constraint != null && draft.keepsRules()) {
-                draft.notes.comment(constraint, text);
+            if (constraint != null && sketch.keepsRules()) {
+                sketch.notes.comment(constraint, text);
             } else {
-                draft.binding.warnWithoutEffect(
+                sketch.binding.warnWithoutEffect(
                         "COMMENT ON CONSTRAINT", "the table has no record of such a constraint");
             }
         }
@@ -111,7 +111,7 @@ final class TableAlteration {
     }
 
     Plan.Defining bind(Statement.CreateIndex create) {
-        draft.isConcurrent = create.concurrently();
+        sketch.isConcurrent = create.concurrently();
         if (!create.ifNotExists()
                 || (create.index().name().flatMap(indexes::find).isEmpty()
                         && create.index()
@@ -128,15 +128,15 @@ final class TableAlteration {
 
     /** Such an index has only its guards. */
     private boolean isUniqueOfDocuments(Identifier name) {
-        return draft.constraints.stream()
+        return sketch.constraints.stream()
                 .anyMatch(each -> each instanceof TableConstraint.Unique unique
                         && unique.name().equals(name.text())
-                        && draft.hasDocuments(unique.parts()));
+                        && sketch.hasDocuments(unique.parts()));
     }
 
     private boolean isOfRelation(Identifier name) {
-        return draft.madeNames().isOfRelation(name.text())
-                || (draft.names().areExact() && draft.indexNames().contains(name.text()));
+        return sketch.madeNames().isOfRelation(name.text())
+                || (sketch.names().areExact() && sketch.indexNames().contains(name.text()));
     }
 
     /** The plan of a change of the sequences that the columns own or draw from. */
@@ -160,14 +160,14 @@ final class TableAlteration {
     /** With its table, DROP INDEX is also MySQL's statement for dropping a unique constraint. */
     private Alteration alteration(Statement.DropIndex drop) {
         String name = constraints.find(drop.index());
-        if (draft.names().areExact() && draft.keyName().equals(name)) {
+        if (sketch.names().areExact() && sketch.keyName().equals(name)) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
                     "the index " + name + " belongs to the primary key; to drop both, write ALTER TABLE "
                             + DefinitionText.name(table.name()) + " DROP CONSTRAINT " + DefinitionText.name(name),
                     drop.index().position());
         } else if (drop.table().isEmpty()
-                && draft.constraints.stream()
+                && sketch.constraints.stream()
                         .anyMatch(each -> each instanceof TableConstraint.Unique unique
                                 && !unique.isIndex()
                                 && unique.name().equals(name))) {
@@ -182,8 +182,8 @@ final class TableAlteration {
 
     /** The plan of a change to each column of some enums or domains. */
     Plan.Defining changeColumns(
-            Predicate<UserType> types, BiConsumer<TableAlteration, TableDraft.Slot> change, Position position) {
-        draft.columns.stream()
+            Predicate<UserType> types, BiConsumer<TableAlteration, TableSketch.Slot> change, Position position) {
+        sketch.columns.stream()
                 .filter(slot -> slot.userType != null && types.test(slot.userType))
                 .toList()
                 .forEach(slot -> change.accept(this, slot));
@@ -191,29 +191,29 @@ final class TableAlteration {
     }
 
     String name() {
-        return draft.name;
+        return sketch.name;
     }
 
-    void renameLabel(TableDraft.Slot slot, EnumFunction.Renaming renaming, Position position) {
-        new LabelRenaming(draft, constraints, renaming).apply(slot, position);
+    void renameLabel(TableSketch.Slot slot, EnumFunction.Renaming renaming, Position position) {
+        new LabelRenaming(sketch, constraints, renaming).apply(slot, position);
     }
 
-    void followDomain(TableDraft.Slot slot, Domain domain, boolean checksRows) {
+    void followDomain(TableSketch.Slot slot, Domain domain, boolean checksRows) {
         columns.followDomain(slot, domain, checksRows);
     }
 
-    void dropColumn(TableDraft.Slot slot, Position position) {
+    void dropColumn(TableSketch.Slot slot, Position position) {
         columns.drop(slot, position);
     }
 
     private Plan.Defining plan(Position position) {
-        if (draft.isSqlTable() && draft.columns.isEmpty()) {
+        if (sketch.isSqlTable() && sketch.columns.isEmpty()) {
             throw Refusal.invalid("a table needs a column; DROP TABLE drops this one", position);
         }
         vectorIndexes.checkTypes(position);
         sequences.dropWithColumns(position);
-        ExpiryRules.check(draft, switches, position);
-        return new DraftResult(draft, indexes, position).change(switches);
+        ExpiryRules.check(sketch, switches, position);
+        return new SketchResult(sketch, indexes, position).change(switches);
     }
 
     private boolean changeColumn(Alteration alteration) {
@@ -232,7 +232,7 @@ final class TableAlteration {
         } else if (alteration instanceof Alteration.SetIdentity set) {
             columns.setIdentity(set.column(), set.identity());
         } else if (alteration instanceof Alteration.DropExpression drop) {
-            new GeneratedColumns(draft).dropExpression(drop);
+            new GeneratedColumns(sketch).dropExpression(drop);
         } else if (alteration instanceof Alteration.RestartIdentity restart) {
             columns.restart(Optional.of(restart.column()), restart.next(), restart.position());
         } else if (alteration instanceof Alteration.SetGeneration set) {
@@ -261,7 +261,7 @@ final class TableAlteration {
         } else if (alteration instanceof Alteration.SetTiming set) {
             constraints.setTiming(set);
         } else if (alteration instanceof Alteration.SwitchTriggers change) {
-            draft.options.compute(TableTraits.UNCHECKED_TAG, (tag, old) -> change.enables() ? null : "true");
+            sketch.options.compute(TableTraits.UNCHECKED_TAG, (tag, old) -> change.enables() ? null : "true");
         } else if (alteration instanceof Alteration.AddIndex add) {
             addIndex(add.index(), false);
         } else if (alteration instanceof Alteration.DropTableIndex drop) {
@@ -274,18 +274,18 @@ final class TableAlteration {
 
     private void changeTable(Alteration alteration) {
         if (alteration instanceof Alteration.SetOptions set) {
-            List<Statement.Option> options = StorageOptions.without(set.options(), draft.binding);
-            draft.options.putAll(
-                    TableOptions.tags(options, draft.binding.catalog().capabilities(), draft.binding.options()));
-            OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
+            List<Statement.Option> options = StorageOptions.without(set.options(), sketch.binding);
+            sketch.options.putAll(
+                    TableOptions.tags(options, sketch.binding.catalog().capabilities(), sketch.binding.options()));
+            OrderedOption.among(options).ifPresent(new TableOrdering(sketch, indexes)::set);
             TableSchema sofar = new TableSchema(
-                    draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);
+                    sketch.columns.stream().map(slot -> slot.definition).toList(), sketch.options, null);
             switches = SwitchOptions.bind(options, table.withSchema(sofar)).after(switches);
             if (BillingOptions.areAmong(options)) {
                 setCapacity(options, Dimension.TABLE);
             }
         } else if (alteration instanceof Alteration.SetIndexOptions set) {
-            List<Statement.Option> options = StorageOptions.without(set.options(), draft.binding);
+            List<Statement.Option> options = StorageOptions.without(set.options(), sketch.binding);
             IndexDefinition index = IndexBinder.requireGlobal(
                     existingIndex(set.index()), set.index().position());
             OrderedOption.among(options).ifPresent(option -> indexes.order(index, option));
@@ -293,26 +293,26 @@ final class TableAlteration {
         } else if (alteration instanceof Alteration.RenameTo rename) {
             rename(rename.name());
         } else {
-            TableDeclaration.take((Alteration.TableOption) alteration, draft, columns);
+            TableDeclaration.take((Alteration.TableOption) alteration, sketch, columns);
         }
     }
 
     /** The primary key keeps its name, as in PostgreSQL. */
     private void rename(Identifier name) {
-        String former = draft.name;
-        String keyName = draft.keyName();
-        draft.name =
-                StoredNames.renamed(draft.name, (StoredNames.isTemporary(draft.name) ? name.folded() : name).text());
-        draft.constraints.replaceAll(each ->
+        String former = sketch.name;
+        String keyName = sketch.keyName();
+        sketch.name =
+                StoredNames.renamed(sketch.name, (StoredNames.isTemporary(sketch.name) ? name.folded() : name).text());
+        sketch.constraints.replaceAll(each ->
                 each instanceof TableConstraint.ForeignKey key && key.parent().equals(former)
-                        ? key.to(draft.name, key.referenced())
+                        ? key.to(sketch.name, key.referenced())
                         : each);
-        if (draft.isSqlTable()) {
+        if (sketch.isSqlTable()) {
             constraints.nameKey(keyName);
         }
         // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.
         if (!table.columns().isEmpty() || table.tags().containsKey(NameCase.TAG)) {
-            draft.options.put(NameCase.TAG, NameCase.of(name).text());
+            sketch.options.put(NameCase.TAG, NameCase.of(name).text());
         }
     }
 
@@ -324,12 +324,12 @@ final class TableAlteration {
             idleIndexes.add(index, isUnique);
             return;
         }
-        List<Statement.Option> options = StorageOptions.without(index.options(), draft.binding);
-        if (isUnique && options.isEmpty() && draft.isSqlTable() && draft.hasDocuments(indexes.parts(index))) {
+        List<Statement.Option> options = StorageOptions.without(index.options(), sketch.binding);
+        if (isUnique && options.isEmpty() && sketch.isSqlTable() && sketch.hasDocuments(indexes.parts(index))) {
             constraints.addUnique(
                     index.name()
                             .map(idleIndexes::free)
-                            .orElseGet(() -> draft.madeNames().ofIndex(index)),
+                            .orElseGet(() -> sketch.madeNames().ofIndex(index)),
                     index);
             return;
         }
@@ -340,13 +340,13 @@ final class TableAlteration {
         if (!options.isEmpty()) {
             CapacityPlan capacity = BillingOptions.bindNew(options, TableKeys.indexName(name), table);
             BillingOptions.checkScales(capacity, catalog, options);
-            draft.indexCapacity.put(TableKeys.indexName(name), capacity);
+            sketch.indexCapacity.put(TableKeys.indexName(name), capacity);
         }
     }
 
     private void dropIndex(Alteration.DropTableIndex drop) {
         String constraint = constraints.find(drop.index());
-        if (draft.constraints.stream()
+        if (sketch.constraints.stream()
                 .anyMatch(each ->
                         each instanceof TableConstraint.Unique && each.name().equals(constraint))) {
             constraints.remove(constraint, false, drop.position());

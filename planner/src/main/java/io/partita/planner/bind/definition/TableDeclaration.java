@@ -17,7 +17,7 @@ import io.partita.parser.syntax.Statement.CreateTable;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.OnCommit;
 import io.partita.planner.model.catalog.TableKeys;
@@ -43,7 +43,7 @@ final class TableDeclaration {
     private static final String CURE = "write one column as name TYPE PARTITION KEY, or add PRIMARY KEY (name)";
 
     private final CreateTable statement;
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final List<Statement.Option> options;
     private final Optional<Statement.Option> keyless;
     private final List<LikeClause> likes;
@@ -54,10 +54,10 @@ final class TableDeclaration {
 
     TableDeclaration(CreateTable statement, Binding binding) {
         this.statement = statement;
-        this.draft = new TableDraft(binding, binding.catalog().newName(statement.table()));
-        this.indexes = new IndexAlterations(draft);
-        this.constraints = new ConstraintAlterations(draft, indexes);
-        this.columns = new ColumnAlterations(draft, constraints, indexes);
+        this.sketch = new TableSketch(binding, binding.catalog().newName(statement.table()));
+        this.indexes = new IndexAlterations(sketch);
+        this.constraints = new ConstraintAlterations(sketch, indexes);
+        this.columns = new ColumnAlterations(sketch, constraints, indexes);
         statement.columns().forEach(column -> clauses.addAll(column.constraints()));
         clauses.addAll(statement.constraints());
         this.keyless = statement.options().stream()
@@ -67,10 +67,10 @@ final class TableDeclaration {
         keyless.ifPresent(options::remove);
         TemporaryOption.among(options).ifPresent(option -> {
             options.remove(option);
-            draft.options.put(OnCommit.TAG, TemporaryOption.action(option).name());
+            sketch.options.put(OnCommit.TAG, TemporaryOption.action(option).name());
         });
         this.likes = statement.likes().stream()
-                .map(like -> new LikeClause(like, draft))
+                .map(like -> new LikeClause(like, sketch))
                 .toList();
         likes.forEach(like -> like.key().ifPresent(clauses::add));
     }
@@ -78,10 +78,10 @@ final class TableDeclaration {
     Plan.Defining bind(Plan.@Nullable Filling filling) {
         options();
         declareColumns();
-        statement.following().forEach(option -> take(option, draft, columns));
+        statement.following().forEach(option -> take(option, sketch, columns));
         key();
         keyless.ifPresent(this::checkKeyless);
-        OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
+        OrderedOption.among(options).ifPresent(new TableOrdering(sketch, indexes)::set);
         likes.forEach(LikeClause::copyRules);
         // A foreign key may refer to a unique constraint that is written after it.
         withoutRepeatedKeys().stream()
@@ -91,16 +91,16 @@ final class TableDeclaration {
         Map<String, List<Statement.Option>> capacities = new LinkedHashMap<>(Map.of(Dimension.TABLE, options));
         for (IndexDeclaration index : statement.indexes()) {
             if (VectorIndexAlterations.takes(index)) {
-                new VectorIndexAlterations(draft).add(index, false);
+                new VectorIndexAlterations(sketch).add(index, false);
             } else if (index.method().isPresent()) {
-                new IdleIndexes(draft).add(index, false);
+                new IdleIndexes(sketch).add(index, false);
             } else {
                 capacities.put(TableKeys.indexName(indexes.add(index)), index.options());
             }
         }
-        TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
+        TableDefinition definition = new SketchResult(sketch, indexes, statement.position()).definition();
         TableSwitches switches = SwitchOptions.bind(options, definition);
-        ExpiryRules.check(draft, switches, statement.position());
+        ExpiryRules.check(sketch, switches, statement.position());
         TableDefinition table = definition.withSettings(TableSettings.DEFAULT
                 .withVectorIndexes(definition.vectorIndexes())
                 .withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
@@ -113,16 +113,18 @@ final class TableDeclaration {
         Plan.Defining plan = new Plan.CreatingTable(
                 table,
                 statement.ifNotExists(),
-                draft.newSequence,
+                sketch.newSequence,
                 Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
                 Objects.requireNonNullElse(switches.recoveryDays(), 0),
                 filling);
-        return draft.preceding.isEmpty() || draft.binding.catalog().hasTable(draft.name) ? plan : draft.around(plan);
+        return sketch.preceding.isEmpty() || sketch.binding.catalog().hasTable(sketch.name)
+                ? plan
+                : sketch.around(plan);
     }
 
     /** PostgreSQL makes one index of the keys of a new table that have the same columns. It gets the first name that any of them has. */
     private List<ConstraintClause> withoutRepeatedKeys() {
-        if (!draft.names().areExact()) {
+        if (!sketch.names().areExact()) {
             return clauses;
         }
         List<ConstraintClause> kept = new ArrayList<>();
@@ -135,8 +137,8 @@ final class TableDeclaration {
                 continue;
             }
             List<String> parts = unique.columns().stream().map(Identifier::text).toList();
-            if (parts.equals(draft.key) && !unique.nullsAreEqual()) {
-                clause.name().filter(name -> draft.hasUnnamedKey).ifPresent(name -> constraints.nameKey(name.text()));
+            if (parts.equals(sketch.key) && !unique.nullsAreEqual()) {
+                clause.name().filter(name -> sketch.hasUnnamedKey).ifPresent(name -> constraints.nameKey(name.text()));
                 continue;
             }
             Integer earlier = places.putIfAbsent(List.of(parts, unique.nullsAreEqual()), kept.size());
@@ -150,7 +152,7 @@ final class TableDeclaration {
     }
 
     private void checkKeyless(Statement.Option option) {
-        if (!draft.key.isEmpty()
+        if (!sketch.key.isEmpty()
                 || !(option.value() instanceof Expression.StringLiteral text)
                 || !text.value().equalsIgnoreCase(TableTraits.NO_KEY)) {
             throw Refusal.invalid("primary_key takes only 'none', in a table that declares no key", option.position());
@@ -168,39 +170,39 @@ final class TableDeclaration {
                 columns.declare(statement.columns().get(place));
             }
         }
-        statement.columns().forEach(new GeneratedColumns(draft)::declare);
+        statement.columns().forEach(new GeneratedColumns(sketch)::declare);
     }
 
     private void options() {
-        draft.options.putAll(
-                TableOptions.tags(options, draft.binding.catalog().capabilities(), draft.binding.options()));
-        draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
+        sketch.options.putAll(
+                TableOptions.tags(options, sketch.binding.catalog().capabilities(), sketch.binding.options()));
+        sketch.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
-            draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
-            if (draft.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {
-                draft.options.putIfAbsent(TableTraits.COLUMNS_TAG, TableTraits.CLOSED);
-                if (draft.binding.catalog().capabilities().hasGate()) {
-                    draft.options.putIfAbsent(GatedTables.OPTION, GatedTables.ALWAYS);
+            sketch.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
+            if (sketch.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {
+                sketch.options.putIfAbsent(TableTraits.COLUMNS_TAG, TableTraits.CLOSED);
+                if (sketch.binding.catalog().capabilities().hasGate()) {
+                    sketch.options.putIfAbsent(GatedTables.OPTION, GatedTables.ALWAYS);
                 }
             }
-            if (draft.binding.catalog().isOnEngine()
-                    && !draft.binding.options().transactions().hasAmazonLimits()) {
-                draft.options.put(TableSchema.ANY_INDEX_KEYS, "true");
-                if (draft.storeOrdersKeys()) {
-                    draft.keyOrder = TableDraft.KeyOrder.STORE;
+            if (sketch.binding.catalog().isOnEngine()
+                    && !sketch.binding.options().transactions().hasAmazonLimits()) {
+                sketch.options.put(TableSchema.ANY_INDEX_KEYS, "true");
+                if (sketch.storeOrdersKeys()) {
+                    sketch.keyOrder = TableSketch.KeyOrder.STORE;
                 }
             }
         }
     }
 
     /** Takes an option of MySQL. */
-    static void take(Alteration.TableOption option, TableDraft draft, ColumnAlterations columns) {
+    static void take(Alteration.TableOption option, TableSketch sketch, ColumnAlterations columns) {
         if (option instanceof Alteration.NextNumber number) {
             columns.restart(Optional.empty(), Optional.of(number.next()), number.position());
         } else if (option instanceof Alteration.SetComment comment) {
-            draft.comment = comment.text().isEmpty() ? null : comment.text();
+            sketch.comment = comment.text().isEmpty() ? null : comment.text();
         } else {
-            draft.binding.warnWithoutEffect(((Alteration.WithoutEffect) option).text());
+            sketch.binding.warnWithoutEffect(((Alteration.WithoutEffect) option).text());
         }
     }
 
@@ -232,19 +234,19 @@ final class TableDeclaration {
         } else if (!keys.isEmpty()) {
             constraints.add(keys.get(0));
         } else if (first != null) {
-            draft.key = Stream.of(first, sort)
+            sketch.key = Stream.of(first, sort)
                     .filter(Objects::nonNull)
                     .map(this::keyColumn)
                     .toList();
-            draft.hasUnnamedKey = true;
+            sketch.hasUnnamedKey = true;
         } else if (sort != null) {
             throw withoutKey();
         }
     }
 
     private String keyColumn(ColumnDeclaration column) {
-        Slot slot = draft.slot(column.name().text()).orElseThrow();
-        if (!draft.isSqlTable() || !slot.isPackable()) {
+        Slot slot = sketch.slot(column.name().text()).orElseThrow();
+        if (!sketch.isSqlTable() || !slot.isPackable()) {
             KeyAttributes.of(slot.name(), slot.definition.type(), column.type().position());
         }
         return slot.name();
@@ -252,7 +254,7 @@ final class TableDeclaration {
 
     private QueryException withoutKey() {
         return Refusal.invalid(
-                "the table " + draft.name + " has no partition key; " + CURE,
+                "the table " + sketch.name + " has no partition key; " + CURE,
                 statement.table().position());
     }
 

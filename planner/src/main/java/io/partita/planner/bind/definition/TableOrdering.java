@@ -4,7 +4,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Position;
-import io.partita.planner.bind.definition.TableDraft.KeyOrder;
+import io.partita.planner.bind.definition.TableSketch.KeyOrder;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableKeys;
@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The option {@code ordered} of a table, and the index that orders its primary key where the table itself cannot. */
-record TableOrdering(TableDraft draft, IndexAlterations indexes) {
+record TableOrdering(TableSketch sketch, IndexAlterations indexes) {
 
     /** Takes the option. Where the store has ordered keys, it also converts the global indexes. */
     void set(OrderedOption option) {
-        draft.keyOrder = option.value() ? possibleOrder(option.position()) : KeyOrder.NONE;
-        draft.options.compute(Ordering.DECLINED_TAG, (tag, old) -> option.value() ? null : "true");
-        if (draft.storeOrdersKeys()) {
-            for (IndexDefinition index : List.copyOf(draft.indexes)) {
+        sketch.keyOrder = option.value() ? possibleOrder(option.position()) : KeyOrder.NONE;
+        sketch.options.compute(Ordering.DECLINED_TAG, (tag, old) -> option.value() ? null : "true");
+        if (sketch.storeOrdersKeys()) {
+            for (IndexDefinition index : List.copyOf(sketch.indexes)) {
                 if (index.isGlobal()
                         && !index.name().endsWith(TableKeys.SIBLING)
                         && !index.name().equals(Ordering.KEY_INDEX)) {
@@ -35,16 +35,16 @@ record TableOrdering(TableDraft draft, IndexAlterations indexes) {
     }
 
     private KeyOrder possibleOrder(Position position) {
-        if (draft.storeOrdersKeys()) {
+        if (sketch.storeOrdersKeys()) {
             Optional<String> tie =
-                    draft.before == null || draft.before.definition().key().ordered() ? Optional.empty() : tie();
+                    sketch.before == null || sketch.before.definition().key().ordered() ? Optional.empty() : tie();
             tie.ifPresent(this::warnOfIndex);
             return tie.isPresent() ? KeyOrder.INDEX : KeyOrder.STORE;
-        } else if (!draft.isSqlTable()) {
+        } else if (!sketch.isSqlTable()) {
             throw IndexLayout.withoutBuckets(position);
-        } else if (draft.key.isEmpty()) {
+        } else if (sketch.key.isEmpty()) {
             throw Refusal.invalid(
-                    "the table " + draft.name
+                    "the table " + sketch.name
                             + " has no primary key to order; declare one, or use CREATE INDEX … WITH (ordered = true)",
                     position);
         }
@@ -52,39 +52,39 @@ record TableOrdering(TableDraft draft, IndexAlterations indexes) {
     }
 
     private Optional<String> tie() {
-        SqlCatalog catalog = draft.binding.catalog();
-        return TableTies.first(catalog, draft.before)
-                .or(() -> catalog.hasResourcePolicy(draft.before.name())
+        SqlCatalog catalog = sketch.binding.catalog();
+        return TableTies.first(catalog, sketch.before)
+                .or(() -> catalog.hasResourcePolicy(sketch.before.name())
                         ? Optional.of("a resource policy")
                         : Optional.empty());
     }
 
     private void warnOfIndex(String tie) {
-        draft.binding
+        sketch.binding
                 .warnings()
                 .add(new Execution.Warning(
                         Execution.Warning.ORDERED_BY_INDEX,
-                        "table \"" + draft.name + "\" has " + tie + ", so its rows stay in place, and the index "
+                        "table \"" + sketch.name + "\" has " + tie + ", so its rows stay in place, and the index "
                                 + Ordering.KEY_INDEX
                                 + " orders its key; to save that index, repeat the statement without " + tie));
     }
 
-    /** Adds, replaces or drops the index of the primary key, so that it fits the finished draft. */
+    /** Adds, replaces or drops the index of the primary key, so that it fits the finished sketch. */
     void serve(KeySchema key, Position position) {
-        IndexLayout layout = new IndexLayout(draft);
-        List<String> parts = draft.key.stream().map(RuleText::ofName).toList();
-        boolean wantsBuckets = draft.keyOrder == KeyOrder.BUCKETS && !parts.isEmpty();
+        IndexLayout layout = new IndexLayout(sketch);
+        List<String> parts = sketch.key.stream().map(RuleText::ofName).toList();
+        boolean wantsBuckets = sketch.keyOrder == KeyOrder.BUCKETS && !parts.isEmpty();
         Predicate<IndexDefinition> fits = index -> IndexBuckets.areIn(index.key())
                 ? wantsBuckets && layout.declarationOf(index).parts().equals(parts)
-                : draft.keyOrder == KeyOrder.INDEX && index.key().equals(key.inOrder());
-        draft.indexes.removeIf(index -> index.name().equals(Ordering.KEY_INDEX) && !fits.test(index));
-        if (draft.indexes.stream().anyMatch(Ordering::isKeyIndex)) {
+                : sketch.keyOrder == KeyOrder.INDEX && index.key().equals(key.inOrder());
+        sketch.indexes.removeIf(index -> index.name().equals(Ordering.KEY_INDEX) && !fits.test(index));
+        if (sketch.indexes.stream().anyMatch(Ordering::isKeyIndex)) {
             return;
         }
         if (wantsBuckets) {
             layout.add(new IndexLayout.Declared(Ordering.KEY_INDEX, parts, null, IndexProjection.ALL), true, position);
-        } else if (draft.keyOrder == KeyOrder.INDEX) {
-            draft.indexes.add(new IndexDefinition(
+        } else if (sketch.keyOrder == KeyOrder.INDEX) {
+            sketch.indexes.add(new IndexDefinition(
                     Ordering.KEY_INDEX, IndexDefinition.Scope.GLOBAL, key.inOrder(), IndexProjection.ALL));
         }
     }

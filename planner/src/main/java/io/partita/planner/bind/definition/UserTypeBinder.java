@@ -12,7 +12,7 @@ import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.view.following.TypeInView;
@@ -175,18 +175,18 @@ final class UserTypeBinder {
         }
         declared.collations().forEach(collation -> binding.warnWithoutEffect(collation.text()));
         ColumnDefinition column = new ColumnBinder(binding).bind(declared);
-        DomainDraft draft = new DomainDraft(
+        DomainSketch sketch = new DomainSketch(
                 new Domain(
                         name,
                         column.typeName(),
-                        DraftNotes.alias(
+                        SketchNotes.alias(
                                 ResolvedType.of(declared.type(), binding).builtIn()),
                         declared.notNull(),
                         column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
                         Map.of()),
                 binding);
-        declared.constraints().forEach(draft::add);
-        return draft.result();
+        declared.constraints().forEach(sketch::add);
+        return sketch.result();
     }
 
     private Plan.Defining alter(Statement.AlterDomain alter) {
@@ -196,9 +196,9 @@ final class UserTypeBinder {
                     "\"" + alter.domain().text() + "\" is an enum, and only a domain has rules",
                     alter.domain().position());
         }
-        DomainDraft draft = new DomainDraft(before, binding);
-        draft.change(alter.change());
-        Domain after = draft.result();
+        DomainSketch sketch = new DomainSketch(before, binding);
+        sketch.change(alter.change());
+        Domain after = sketch.result();
         boolean checksRows = alter.change() instanceof Alteration.ValidateConstraint
                 || (alter.change() instanceof Alteration.AddConstraint add
                         && add.constraint().checksRows());

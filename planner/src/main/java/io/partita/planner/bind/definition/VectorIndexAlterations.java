@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, drops and renames the vector indexes of a draft, which pgvector spells {@code USING hnsw (column vector_l2_ops)}. */
-record VectorIndexAlterations(TableDraft draft) {
+/** Adds, drops and renames the vector indexes of a sketch, which pgvector spells {@code USING hnsw (column vector_l2_ops)}. */
+record VectorIndexAlterations(TableSketch sketch) {
 
     /** The options of pgvector, with the values that Partita's graphs have. */
     private static final Map<String, Integer> FIXED = Map.of("m", 16, "ef_construction", 64);
@@ -61,15 +61,15 @@ record VectorIndexAlterations(TableDraft draft) {
         index.options().forEach(option -> checkOption(option, index));
         VectorIndex added = new VectorIndex(
                 index.name()
-                        .map(new IdleIndexes(draft)::free)
-                        .orElseGet(() -> draft.madeNames().ofIndex(index)),
+                        .map(new IdleIndexes(sketch)::free)
+                        .orElseGet(() -> sketch.madeNames().ofIndex(index)),
                 attribute(vector),
                 dimensions(vector, index),
                 operator(vector).distance(),
                 partitionKey,
                 filters,
                 index.projection().map(this::projection).orElse(IndexProjection.KEYS_ONLY));
-        if (draft.vectorIndexes.size() >= VectorValidation.MAX_INDEXES) {
+        if (sketch.vectorIndexes.size() >= VectorValidation.MAX_INDEXES) {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
                     "a table has at most " + VectorValidation.MAX_INDEXES + " vector indexes; drop one",
@@ -81,7 +81,7 @@ record VectorIndexAlterations(TableDraft draft) {
                             + " filters, and names each column once",
                     index.position());
         }
-        draft.vectorIndexes.add(added);
+        sketch.vectorIndexes.add(added);
     }
 
     private static void checkShape(IndexDeclaration index, boolean isUnique) {
@@ -124,12 +124,12 @@ record VectorIndexAlterations(TableDraft draft) {
     }
 
     /** A document table need not declare the attributes of its indexes. */
-    private Optional<TableDraft.Slot> declared(Identifier name) {
-        return draft.isSqlTable() ? Optional.of(draft.existing(name)) : draft.find(name);
+    private Optional<TableSketch.Slot> declared(Identifier name) {
+        return sketch.isSqlTable() ? Optional.of(sketch.existing(name)) : sketch.find(name);
     }
 
     private String attribute(Identifier name) {
-        return declared(name).map(TableDraft.Slot::name).orElse(name.text());
+        return declared(name).map(TableSketch.Slot::name).orElse(name.text());
     }
 
     private String attribute(Statement.IndexColumn column) {
@@ -202,7 +202,7 @@ record VectorIndexAlterations(TableDraft draft) {
         String name = option.name().text().toLowerCase(Locale.ROOT);
         Integer fixed = FIXED.get(name);
         if (name.equals("lists") && index.method().equals(Optional.of(Statement.IndexMethod.IVFFLAT))) {
-            draft.binding.warnWithoutEffect("the option lists", "every vector index is a graph, as with USING hnsw");
+            sketch.binding.warnWithoutEffect("the option lists", "every vector index is a graph, as with USING hnsw");
         } else if (fixed == null && !name.equals(DIMENSIONS)) {
             throw Refusal.invalid("a vector index has no option " + name + "; leave it out", option.position());
         } else if (fixed != null && !text(option).equals(fixed.toString())) {
@@ -221,9 +221,9 @@ record VectorIndexAlterations(TableDraft draft) {
 
     @Nullable
     VectorIndex find(Identifier name) {
-        String found = draft.names()
-                .find(name, draft.vectorIndexes.stream().map(VectorIndex::name).toList());
-        return draft.vectorIndexes.stream()
+        String found = sketch.names()
+                .find(name, sketch.vectorIndexes.stream().map(VectorIndex::name).toList());
+        return sketch.vectorIndexes.stream()
                 .filter(index -> index.name().equals(found))
                 .findFirst()
                 .orElse(null);
@@ -233,17 +233,17 @@ record VectorIndexAlterations(TableDraft draft) {
     boolean change(Alteration alteration) {
         if (alteration instanceof Alteration.RenameConstraint rename && find(rename.constraint()) != null) {
             VectorIndex former = find(rename.constraint());
-            draft.vectorIndexes.set(
-                    draft.vectorIndexes.indexOf(former), former.withName(new IdleIndexes(draft).free(rename.name())));
+            sketch.vectorIndexes.set(
+                    sketch.vectorIndexes.indexOf(former), former.withName(new IdleIndexes(sketch).free(rename.name())));
             return true;
         }
-        return alteration instanceof Alteration.DropTableIndex drop && draft.vectorIndexes.remove(find(drop.index()));
+        return alteration instanceof Alteration.DropTableIndex drop && sketch.vectorIndexes.remove(find(drop.index()));
     }
 
     /** Refuses a new type of a column that an index would refuse for its rows. */
     void checkTypes(Position position) {
-        for (VectorIndex index : draft.vectorIndexes) {
-            for (TableDraft.Slot column : draft.columns) {
+        for (VectorIndex index : sketch.vectorIndexes) {
+            for (TableSketch.Slot column : sketch.columns) {
                 int dimensions = VectorValues.dimensionsOf(DeclaredType.of(column.definition));
                 boolean isUnfit = column.name().equals(index.attribute())
                         ? column.definition.type() != AttributeType.L

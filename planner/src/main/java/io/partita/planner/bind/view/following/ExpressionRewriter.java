@@ -20,9 +20,9 @@ import java.util.List;
  *
  * @param outputs the columns of the SELECT, in the clauses that may name them; otherwise empty
  */
-record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope scope, List<TracedColumn> outputs) {
+record ExpressionRewriter(ViewSketch sketch, QueryRewriter queries, TracedScope scope, List<TracedColumn> outputs) {
     ExpressionRewriter seeing(List<TracedColumn> columns) {
-        return new ExpressionRewriter(draft, queries, scope, columns);
+        return new ExpressionRewriter(sketch, queries, scope, columns);
     }
 
     void rewrite(Expression expression) {
@@ -34,11 +34,11 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
         } else if (expression instanceof Expression.Exists exists) {
             queries.rewrite(exists.query(), scope);
         } else if (expression instanceof Expression.InQuery in) {
-            draft.useByPlace(queries.rewrite(in.query(), scope));
+            sketch.useByPlace(queries.rewrite(in.query(), scope));
         } else if (expression instanceof Expression.Quantified quantified) {
-            draft.useByPlace(queries.rewrite(quantified.query(), scope));
+            sketch.useByPlace(queries.rewrite(quantified.query(), scope));
         } else if (expression instanceof Expression.ScalarSubquery subquery) {
-            draft.useByPlace(queries.rewrite(subquery.query(), scope));
+            sketch.useByPlace(queries.rewrite(subquery.query(), scope));
         }
         List<Expression> units =
                 expression instanceof Expression.FunctionCall call ? UnitArguments.of(call) : List.of();
@@ -48,24 +48,24 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
     }
 
     private void noteMembers(List<Expression.PathStep> steps) {
-        steps.stream().filter(NameStep.class::isInstance).forEach(step -> draft.members.add(((NameStep) step).name()));
+        steps.stream().filter(NameStep.class::isInstance).forEach(step -> sketch.members.add(((NameStep) step).name()));
     }
 
     /** Rewrites an item of SELECT, and returns its column. It gets an alias if its label would change. */
     TracedColumn rewriteOutput(Query.Output output) {
         rewrite(output.expression());
-        String label = ColumnLabels.alias(output, draft.dialect)
+        String label = ColumnLabels.alias(output, sketch.dialect)
                 .map(Identifier::text)
                 .orElseGet(() -> label(output.expression()));
-        if (output.alias().isEmpty() && draft.edits.touch(output.position())) {
-            draft.edits.append(output.position(), " AS " + RuleText.ofName(label, draft.dialect));
+        if (output.alias().isEmpty() && sketch.edits.touch(output.position())) {
+            sketch.edits.append(output.position(), " AS " + RuleText.ofName(label, sketch.dialect));
         }
         return TracedColumn.fixed(label);
     }
 
     private String label(Expression expression) {
         if (!(expression instanceof PathExpression path)) {
-            return ColumnDescription.labelOf(draft.edits.original(expression.position()));
+            return ColumnDescription.labelOf(sketch.edits.original(expression.position()));
         }
         return meanings(path, State.BEFORE).stream()
                 .filter(meaning -> meaning.column() != null && path.steps().size() == (meaning.isQualified() ? 1 : 0))
@@ -77,7 +77,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
     /** Rewrites a term of ORDER BY or DISTINCT ON, where a number or a bare label means a column of the result. */
     void rewriteTerm(Expression term) {
         if (term instanceof Expression.NumberLiteral number) {
-            draft.useByPlace(outputs.stream()
+            sketch.useByPlace(outputs.stream()
                     .limit(Math.max(0, number.value().intValue()))
                     .toList());
         } else if (term instanceof PathExpression path
@@ -85,12 +85,12 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
                 && isOutput(path.root(), State.BEFORE)) {
             TracedColumn column =
                     TracedColumn.find(outputs, path.root(), State.BEFORE).orElseThrow();
-            draft.use(column);
+            sketch.use(column);
             Identifier name = column.isRenamed() ? identifier(column.after().text()) : path.root();
             if (column.isRenamed()) {
-                draft.edits.replace(path.root().position(), RuleText.ofName(name.text()));
+                sketch.edits.replace(path.root().position(), RuleText.ofName(name.text()));
             }
-            draft.needsPinning |= outputs.stream()
+            sketch.needsPinning |= outputs.stream()
                     .anyMatch(other -> !other.equals(column) && name.text().equalsIgnoreCase(other.text(State.AFTER)));
         } else {
             rewrite(term);
@@ -101,7 +101,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
         List<Meaning> before = meanings(path, State.BEFORE);
         Meaning meaning = before.size() == 1 ? before.get(0) : null;
         if (meaning != null && meaning.column() != null) {
-            draft.use(meaning.column());
+            sketch.use(meaning.column());
             if (!meaning.column().isDropped()) {
                 follow(path, meaning);
             }
@@ -111,15 +111,15 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
         if (isRow) {
             meaning.source().columns().stream()
                     .filter(column -> !column.isAdded())
-                    .forEach(draft::useByName);
+                    .forEach(sketch::useByName);
         }
         if (before.isEmpty() && !isOutput(path.root(), State.BEFORE)) {
-            draft.unknown.add(path.root().text());
+            sketch.unknown.add(path.root().text());
         }
         // An unknown name may come to mean a new column. No column may take the place of a row or an alias.
         boolean isAlias =
-                before.isEmpty() && !draft.unknown.contains(path.root().text());
-        draft.needsPinning |= (isRow || isAlias || before.size() > 1) && !before.equals(meanings(path, State.AFTER));
+                before.isEmpty() && !sketch.unknown.contains(path.root().text());
+        sketch.needsPinning |= (isRow || isAlias || before.size() > 1) && !before.equals(meanings(path, State.AFTER));
     }
 
     /** Writes the column's new name, after that of its source if the name alone would mean something else. */
@@ -135,19 +135,19 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
                 && !isOutput(name, State.AFTER)
                 && meanings(new PathExpression(name, path.steps(), path.position()), State.AFTER)
                         .equals(List.of(meaning))) {
-            draft.edits.replace(path.root().position(), written);
+            sketch.edits.replace(path.root().position(), written);
         } else if (source.text().isEmpty()
                 || !meanings(
                                 new PathExpression(source, List.of(new NameStep(name, Position.NONE)), Position.NONE),
                                 State.AFTER)
                         .equals(List.of(new Meaning(meaning.source(), column, true)))) {
-            draft.needsPinning = true;
+            sketch.needsPinning = true;
         } else if (meaning.isQualified()) {
             Position step = TracedScope.firstStep(path).position();
-            boolean isText = draft.edits.original(step).startsWith("'");
-            draft.edits.replace(step, isText ? "'" + name.text().replace("'", "''") + "'" : written);
+            boolean isText = sketch.edits.original(step).startsWith("'");
+            sketch.edits.replace(step, isText ? "'" + name.text().replace("'", "''") + "'" : written);
         } else {
-            draft.edits.replace(path.root().position(), RuleText.ofName(source.text()) + "." + written);
+            sketch.edits.replace(path.root().position(), RuleText.ofName(source.text()) + "." + written);
         }
     }
 
@@ -156,7 +156,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
     }
 
     private List<Meaning> meanings(PathExpression path, State state) {
-        return scope.resolve(path, state, draft.jsonHasArrows());
+        return scope.resolve(path, state, sketch.jsonHasArrows());
     }
 
     /** A name as it is read back from the new text. */

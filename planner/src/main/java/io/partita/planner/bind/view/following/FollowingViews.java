@@ -33,7 +33,7 @@ public final class FollowingViews {
     private final Map<String, Rewritten> rewritten = new HashMap<>();
     private final Map<String, List<TracedColumn>> tables = new HashMap<>();
 
-    private record Rewritten(ViewDraft draft, List<TracedColumn> columns) {}
+    private record Rewritten(ViewSketch sketch, List<TracedColumn> columns) {}
 
     public FollowingViews(Plan.ChangingTable change, SqlCatalog catalog) {
         this(change, catalog, null);
@@ -54,36 +54,36 @@ public final class FollowingViews {
                         Execution.Warning.VIEW_AFFECTED, "the view \"" + view.name() + "\" " + text)));
 
         return view.rewritten(
-                result.draft().edits.apply(),
+                result.sketch().edits.apply(),
                 view.tables().stream()
                         .map(table -> table.equals(change.before().name())
                                 ? change.after().name()
                                 : table)
                         .sorted()
                         .toList(),
-                view.fault() == null ? result.draft().fault : view.fault());
+                view.fault() == null ? result.sketch().fault : view.fault());
     }
 
     /** The query of a view, with the present columns of its tables and views in the place of its stars. */
     public static String withoutStars(View view, SqlCatalog catalog) {
         FollowingViews views = new FollowingViews(null, catalog, null);
         return parse(view)
-                .map(query -> views.draft(view, query, false).draft().edits.apply())
+                .map(query -> views.sketch(view, query, false).sketch().edits.apply())
                 .orElse(view.query());
     }
 
     /** Whether a view could no longer be read. */
     public boolean breaks(View view) {
-        return rewrite(view).draft().fault != null;
+        return rewrite(view).sketch().fault != null;
     }
 
     private static Stream<String> consequences(Rewritten result) {
-        if (result.draft().fault != null) {
+        if (result.sketch().fault != null) {
             return Stream.of(
-                    "can no longer be read: " + result.draft().fault + "; replace it with CREATE OR REPLACE VIEW");
+                    "can no longer be read: " + result.sketch().fault + "; replace it with CREATE OR REPLACE VIEW");
         }
         return Stream.concat(
-                result.draft().undeclared.stream().map(name -> "now reads " + name + " as an undeclared attribute"),
+                result.sketch().undeclared.stream().map(name -> "now reads " + name + " as an undeclared attribute"),
                 result.columns().stream()
                         .filter(column -> column.isDropped() || column.isRenamed())
                         .map(column -> "selects *, so its column "
@@ -96,10 +96,10 @@ public final class FollowingViews {
     private Rewritten rewrite(View view) {
         if (!rewritten.containsKey(view.name())) {
             // A view that reads itself, or has no query, cannot be read and stays as it is.
-            rewritten.put(view.name(), new Rewritten(new ViewDraft(view, changedName(), false), List.of()));
+            rewritten.put(view.name(), new Rewritten(new ViewSketch(view, changedName(), false), List.of()));
             parse(view).ifPresent(query -> {
-                Rewritten inPlace = draft(view, query, false);
-                rewritten.put(view.name(), inPlace.draft().needsPinning ? draft(view, query, true) : inPlace);
+                Rewritten inPlace = sketch(view, query, false);
+                rewritten.put(view.name(), inPlace.sketch().needsPinning ? sketch(view, query, true) : inPlace);
             });
         }
         return rewritten.get(view.name());
@@ -113,27 +113,27 @@ public final class FollowingViews {
         }
     }
 
-    private Rewritten draft(View view, Query query, boolean isPinned) {
-        ViewDraft draft = new ViewDraft(view, changedName(), isPinned);
+    private Rewritten sketch(View view, Query query, boolean isPinned) {
+        ViewSketch sketch = new ViewSketch(view, changedName(), isPinned);
         List<TracedColumn> columns =
-                draft.named(new QueryRewriter(this, draft, List.of()).rewrite(query, null), view.columns().stream());
+                sketch.named(new QueryRewriter(this, sketch, List.of()).rewrite(query, null), view.columns().stream());
         List<String> labels = TracedColumn.labels(columns, State.AFTER);
-        draft.needsPinning |= Set.copyOf(labels).size() < labels.size();
-        if (draft.readsChanges) {
-            draft.members.stream()
-                    .flatMap(
-                            member -> TracedColumn.find(columns(change.before(), draft), member, State.BEFORE).stream())
+        sketch.needsPinning |= Set.copyOf(labels).size() < labels.size();
+        if (sketch.readsChanges) {
+            sketch.members.stream()
+                    .flatMap(member ->
+                            TracedColumn.find(columns(change.before(), sketch), member, State.BEFORE).stream())
                     .filter(column -> !column.keepsName())
-                    .forEach(draft::lose);
+                    .forEach(sketch::lose);
         }
         WrittenRules rules = WrittenRules.of(view);
         if (rules != null && !listsStars() && view.tables().contains(changedName())) {
             rules.names()
-                    .flatMap(name -> TracedColumn.find(columns(change.before(), draft), name, State.BEFORE).stream())
+                    .flatMap(name -> TracedColumn.find(columns(change.before(), sketch), name, State.BEFORE).stream())
                     .filter(column -> !column.keepsName())
-                    .forEach(draft::lose);
+                    .forEach(sketch::lose);
         }
-        return new Rewritten(draft, columns);
+        return new Rewritten(sketch, columns);
     }
 
     /** The table or view that a name means, or null if it is gone or the user may not describe it. */
@@ -171,10 +171,10 @@ public final class FollowingViews {
                 : null;
     }
 
-    List<TracedColumn> columns(@Nullable Named named, ViewDraft reader) {
+    List<TracedColumn> columns(@Nullable Named named, ViewSketch reader) {
         if (named instanceof View view) {
             Rewritten read = rewrite(view);
-            reader.readsChanges |= read.draft().readsChanges;
+            reader.readsChanges |= read.sketch().readsChanges;
             return read.columns();
         }
         return named instanceof SqlTable table ? tables.computeIfAbsent(table.name(), name -> trace(table)) : List.of();

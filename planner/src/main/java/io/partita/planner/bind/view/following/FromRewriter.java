@@ -34,14 +34,14 @@ final class FromRewriter {
     private final QueryRewriter queries;
     private final FollowingViews views;
     private final TracedScope scope;
-    private final ViewDraft draft;
+    private final ViewSketch sketch;
 
     FromRewriter(ExpressionRewriter expressions) {
         this.expressions = expressions;
         this.queries = expressions.queries();
         this.views = queries.views();
         this.scope = expressions.scope();
-        this.draft = expressions.draft();
+        this.sketch = expressions.sketch();
     }
 
     void rewrite(Relation relation) {
@@ -54,7 +54,7 @@ final class FromRewriter {
             add(
                     derived.alias(),
                     "",
-                    draft.named(columns, derived.columns().stream().map(Identifier::text)),
+                    sketch.named(columns, derived.columns().stream().map(Identifier::text)),
                     derived);
         } else if (relation instanceof Relation.Unnested unnested) {
             unnested(unnested);
@@ -91,16 +91,16 @@ final class FromRewriter {
             return;
         }
         Named named = views.find(reference.table());
-        List<TracedColumn> columns = views.columns(named, draft);
+        List<TracedColumn> columns = views.columns(named, sketch);
         boolean isChanged = columns.stream().anyMatch(column -> !column.keepsName() || column.isMoved());
         boolean isRenamed = rename(reference.table(), named);
-        String alias = reference.alias().isPresent() ? "" : " AS " + draft.edits.original(name.position());
+        String alias = reference.alias().isPresent() ? "" : " AS " + sketch.edits.original(name.position());
         Position last = reference.index().orElse(reference.table()).position();
-        if (isChanged && draft.isPinned) {
+        if (isChanged && sketch.isPinned) {
             columns = pin(reference.table().position(), columns);
-            draft.edits.append(last, ")" + alias);
+            sketch.edits.append(last, ")" + alias);
         } else if (isRenamed || (isChanged && reference.index().isPresent())) {
-            draft.edits.append(last, alias);
+            sketch.edits.append(last, alias);
         }
         scope.add(new Source(name, columns, named instanceof SqlTable), named != null);
     }
@@ -108,7 +108,7 @@ final class FromRewriter {
     /** An index without an alias goes by its own name in a join, and by that of its table alone. */
     private boolean isQualifier(Identifier index) {
         return Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(index.text()) + "[\"`]?\\s*\\.")
-                .matcher(draft.edits.original())
+                .matcher(sketch.edits.original())
                 .find();
     }
 
@@ -122,9 +122,9 @@ final class FromRewriter {
     private boolean rename(Identifier written, @Nullable Named named) {
         String name = views.newName(named);
         if (name != null) {
-            draft.edits.replace(written.position(), RuleText.ofName(name));
+            sketch.edits.replace(written.position(), RuleText.ofName(name));
             if (commonTable(new Identifier(name, false, Position.NONE)).isPresent()) {
-                draft.fault = "its common table " + name + " hides the table that was renamed to that name";
+                sketch.fault = "its common table " + name + " hides the table that was renamed to that name";
             }
         }
         return name != null;
@@ -138,12 +138,12 @@ final class FromRewriter {
                 .filter(column -> !column.isDropped())
                 .map(column -> RuleText.ofName(column.after().text())
                         + (column.isRenamed()
-                                ? " AS " + RuleText.ofName(column.before().text(), draft.dialect)
+                                ? " AS " + RuleText.ofName(column.before().text(), sketch.dialect)
                                 : ""))
                 .collect(Collectors.joining(", "));
-        Matcher schema = SCHEMA.matcher(draft.edits.original()).region(0, table.offset());
+        Matcher schema = SCHEMA.matcher(sketch.edits.original()).region(0, table.offset());
         int begin = schema.find() ? schema.start() : table.offset();
-        draft.edits.replace(begin, begin, "(SELECT " + items + " FROM ");
+        sketch.edits.replace(begin, begin, "(SELECT " + items + " FROM ");
         return former.stream()
                 .map(column -> column.isDropped() ? column : TracedColumn.fixed(column.before()))
                 .toList();
@@ -169,7 +169,7 @@ final class FromRewriter {
             }
         }
         shared.forEach(this::share);
-        scope.stars().merge(begin, shared, draft.dialect.has(Meaning.COLUMN_LISTS));
+        scope.stars().merge(begin, shared, sketch.dialect.has(Meaning.COLUMN_LISTS));
     }
 
     private void share(String name) {
@@ -177,7 +177,7 @@ final class FromRewriter {
         scope.columns().stream()
                 .filter(column -> name.equalsIgnoreCase(column.text(State.BEFORE))
                         || name.equalsIgnoreCase(column.text(State.AFTER)))
-                .forEach(draft::useByName);
+                .forEach(sketch::useByName);
     }
 
     private void unnested(Relation.Unnested unnested) {
@@ -187,9 +187,9 @@ final class FromRewriter {
                 .orElseGet(() -> unnested.source() instanceof Expression.PathExpression path
                         ? ColumnLabels.of(path)
                         : RangedValue.UNNAMED);
-        if (unnested.alias().isEmpty() && draft.edits.touch(unnested.source().position())) {
-            draft.edits.append(unnested.source().position(), " AS " + RuleText.ofName(name));
-            draft.needsPinning |= unnested.ranging() == Relation.Ranging.UNNEST;
+        if (unnested.alias().isEmpty() && sketch.edits.touch(unnested.source().position())) {
+            sketch.edits.append(unnested.source().position(), " AS " + RuleText.ofName(name));
+            sketch.needsPinning |= unnested.ranging() == Relation.Ranging.UNNEST;
         }
         add(
                 unnested.alias(),
@@ -202,23 +202,27 @@ final class FromRewriter {
         expressions.rewrite(function.call());
         String name = function.alias().orElse(function.call().name()).text();
         List<TracedColumn> own = fixed(function.ordinality() ? Stream.of(name, "ordinality") : Stream.of(name));
-        add(function.alias(), name, draft.named(own, function.columns().stream().map(Identifier::text)), function);
+        add(
+                function.alias(),
+                name,
+                sketch.named(own, function.columns().stream().map(Identifier::text)),
+                function);
     }
 
     private void changes(Relation.Changes changes) {
         Named named = views.find(changes.table());
         rename(changes.table(), named);
-        draft.readsChanges |= views.isChanged(named);
+        sketch.readsChanges |= views.isChanged(named);
         add(changes.alias(), "changes", fixed(ChangeSource.COLUMNS.stream().map(ColumnDescription::label)), changes);
     }
 
     /** PIVOT and UNPIVOT read every column of their input, and turn names into values. */
     private void pivot(Relation input, Optional<Identifier> alias, Stream<Expression> operands) {
-        ExpressionRewriter ofInput = new ExpressionRewriter(draft, queries, new TracedScope(scope.outer()), List.of());
+        ExpressionRewriter ofInput = new ExpressionRewriter(sketch, queries, new TracedScope(scope.outer()), List.of());
         new FromRewriter(ofInput).rewrite(input);
         operands.forEach(ofInput::rewrite);
-        ofInput.scope().columns().forEach(draft::use);
-        draft.needsPinning = true;
+        ofInput.scope().columns().forEach(sketch::use);
+        sketch.needsPinning = true;
         add(alias, "", List.of(), input);
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param commonTables those that are visible, the innermost first
  */
-record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonTables) {
+record QueryRewriter(FollowingViews views, ViewSketch sketch, List<Source> commonTables) {
     List<TracedColumn> rewrite(Query query, @Nullable TracedScope outer) {
         QueryRewriter inner = this;
         for (Query.CommonTable table : query.with()) {
@@ -26,7 +26,7 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
                     : inner;
             inner = inner.with(table, ofTable.rewrite(table.query(), outer));
         }
-        ExpressionRewriter expressions = new ExpressionRewriter(draft, inner, new TracedScope(outer), List.of());
+        ExpressionRewriter expressions = new ExpressionRewriter(sketch, inner, new TracedScope(outer), List.of());
         List<TracedColumn> columns = inner.body(query.body(), expressions);
         if (!(query.body() instanceof Query.Select)) {
             expressions.scope().add(new Source(new Identifier("", true, query.position()), columns, false));
@@ -37,10 +37,10 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
 
     private QueryRewriter with(Query.CommonTable table, List<TracedColumn> columns) {
         Source source = new Source(
-                table.name(), draft.named(columns, table.columns().stream().map(Identifier::text)), false);
+                table.name(), sketch.named(columns, table.columns().stream().map(Identifier::text)), false);
         return new QueryRewriter(
                 views,
-                draft,
+                sketch,
                 Stream.concat(Stream.of(source), commonTables.stream()).toList());
     }
 
@@ -62,13 +62,13 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         List<TracedColumn> right = rewrite(Query.of(operation.right()), outer);
         List<TracedColumn> both = Stream.concat(left.stream(), right.stream()).toList();
         if (!operation.all() || operation.operator() != Query.SetOperator.UNION) {
-            both.forEach(draft::use);
+            both.forEach(sketch::use);
         }
         List<String> leftLabels = TracedColumn.labels(left, State.AFTER);
         List<String> rightLabels = TracedColumn.labels(right, State.AFTER);
         if (leftLabels.size() == rightLabels.size()
                 && (!leftLabels.equals(rightLabels) || both.stream().anyMatch(TracedColumn::isMoved))) {
-            draft.useByPlace(both);
+            sketch.useByPlace(both);
         }
         return left;
     }
@@ -87,7 +87,7 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         select.distinctOn().forEach(withOutputs::rewriteTerm);
         select.qualify().ifPresent(withOutputs::rewrite);
         if (select.distinct()) {
-            columns.forEach(draft::use);
+            columns.forEach(sketch::use);
         }
         return columns;
     }
@@ -97,15 +97,15 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         select.value().ifPresent(value -> {
             columns.add(expressions.rewriteOutput(new Query.Output(value, Optional.empty(), value.position())));
             // SELECT VALUE takes no alias that could keep its label.
-            draft.needsPinning |= draft.edits.touch(value.position());
+            sketch.needsPinning |= sketch.edits.touch(value.position());
         });
         for (Query.SelectItem item : select.items()) {
             if (item instanceof Query.AllColumns star) {
                 List<TracedColumn> starred = expressions.scope().star(star.qualifier());
                 columns.addAll(starred);
                 if (views.listsStars()) {
-                    Optional.ofNullable(expressions.scope().stars().text(star.qualifier(), draft.dialect))
-                            .ifPresent(text -> draft.edits.replace(star.position(), text));
+                    Optional.ofNullable(expressions.scope().stars().text(star.qualifier(), sketch.dialect))
+                            .ifPresent(text -> sketch.edits.replace(star.position(), text));
                 }
                 star.qualifier()
                         .filter(map -> starred.isEmpty())
@@ -131,13 +131,13 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         } else if (item instanceof Query.NamedKey named) {
             expressions.rewrite(named.key());
             // The name hides a column in some clauses only.
-            draft.needsPinning = true;
+            sketch.needsPinning = true;
         } else if (item instanceof Query.GroupAs) {
             expressions.scope().columns().stream()
                     .filter(column -> !column.isAdded())
-                    .forEach(draft::useByName);
+                    .forEach(sketch::useByName);
         } else if (item instanceof Query.AllKeys) {
-            expressions.outputs().forEach(draft::use);
+            expressions.outputs().forEach(sketch::use);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of a domain while a statement changes them. They are bound as those of the only column of a table. */
-final class DomainDraft {
+final class DomainSketch {
     private final Binding binding;
     private final String name;
     private final @Nullable String alias;
@@ -27,7 +27,7 @@ final class DomainDraft {
     private boolean isRequired;
     private @Nullable String byDefault;
 
-    DomainDraft(Domain domain, Binding binding) {
+    DomainSketch(Domain domain, Binding binding) {
         this.binding = binding;
         this.name = domain.name();
         this.alias = domain.alias();
@@ -60,10 +60,10 @@ final class DomainDraft {
                 table().text(((ConstraintClause.Check) clause.rule()).condition(), true, false));
     }
 
-    TableDraft table() {
-        TableDraft table = new TableDraft(binding, name);
+    TableSketch table() {
+        TableSketch table = new TableSketch(binding, name);
         table.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
-        table.columns.add(new TableDraft.Slot(column, null));
+        table.columns.add(new TableSketch.Slot(column, null));
         return table;
     }
 

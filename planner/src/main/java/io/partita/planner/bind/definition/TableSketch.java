@@ -56,13 +56,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table while a statement declares or changes it, with what that means for the rows that it has. For one thread. */
-final class TableDraft {
+final class TableSketch {
     final Binding binding;
 
     /** Null for a new table. */
     final @Nullable SqlTable before;
 
-    final DraftNotes notes;
+    final SketchNotes notes;
     final List<Slot> columns = new ArrayList<>();
     final List<IndexDefinition> indexes = new ArrayList<>();
     final List<VectorIndex> vectorIndexes = new ArrayList<>();
@@ -202,14 +202,14 @@ final class TableDraft {
     }
 
     /** A new table. */
-    TableDraft(Binding binding, String name) {
+    TableSketch(Binding binding, String name) {
         this.binding = binding;
         this.before = null;
-        this.notes = new DraftNotes(this, CatalogNotes.NONE);
+        this.notes = new SketchNotes(this, CatalogNotes.NONE);
         this.name = name;
     }
 
-    TableDraft(Binding binding, SqlTable table) {
+    TableSketch(Binding binding, SqlTable table) {
         this.binding = binding;
         this.before = table;
         this.name = table.name();
@@ -222,7 +222,7 @@ final class TableDraft {
         packed.putAll(rules.packed());
         options.putAll(definition.schema().options());
         stamped.addAll(rules.stamped());
-        notes = new DraftNotes(this, rules.declarations().notes());
+        notes = new SketchNotes(this, rules.declarations().notes());
         idleIndexes.putAll(rules.declarations().idleIndexes());
         for (Slot slot : columns) {
             slot.userType = rules.declarations().types().get(slot.name());

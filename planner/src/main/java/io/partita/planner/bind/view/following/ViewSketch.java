@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The text of one view while it is rewritten, and what stands in the way.
  *
- * <p>The first draft changes names where they stand. That is not enough for {@code USING (price)}, a whole row or a PIVOT.
- * The second draft then <em>pins</em> the table: {@code goods} becomes {@code (SELECT id, euros AS price FROM goods) AS goods}.
+ * <p>The first sketch changes names where they stand. That is not enough for {@code USING (price)}, a whole row or a PIVOT.
+ * The second sketch then <em>pins</em> the table: {@code goods} becomes {@code (SELECT id, euros AS price FROM goods) AS goods}.
  */
-final class ViewDraft {
+final class ViewSketch {
     final TextEdits edits;
     final SessionOptions.Dialect dialect;
     final boolean isPinned;
@@ -42,7 +42,7 @@ final class ViewDraft {
 
     private final String table;
 
-    ViewDraft(View view, String table, boolean isPinned) {
+    ViewSketch(View view, String table, boolean isPinned) {
         this.edits = new TextEdits(view.query());
         this.dialect = view.dialect();
         this.table = table;

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the {@link CatalogNotes} of a draft. A client that cannot store rules goes without them. */
-final class DraftNotes {
+/** Collects the {@link CatalogNotes} of a sketch. A client that cannot store rules goes without them. */
+final class SketchNotes {
     /** The types for which TEXT stands in, without their rules. */
     private static final Set<String> STORED_AS_TEXT = Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT");
 
-    private final TableDraft draft;
+    private final TableSketch sketch;
     private final Map<String, List<String>> orders;
     private final Map<String, String> methods;
     private final Map<String, String> comments;
@@ -32,8 +32,8 @@ final class DraftNotes {
     private final Set<String> unvalidated;
     private final Map<String, String> owners;
 
-    DraftNotes(TableDraft draft, CatalogNotes before) {
-        this.draft = draft;
+    SketchNotes(TableSketch sketch, CatalogNotes before) {
+        this.sketch = sketch;
         this.orders = new HashMap<>(before.orders());
         this.methods = new HashMap<>(before.methods());
         this.comments = new HashMap<>(before.comments());
@@ -53,19 +53,19 @@ final class DraftNotes {
     }
 
     /** Notes the type of a column, after its identity was added. */
-    void type(TableDraft.Slot slot, TypeName type) {
+    void type(TableSketch.Slot slot, TypeName type) {
         TypeName single = type.element().orElse(type);
         String alias = alias(type);
         slot.alias = null;
         if (alias == null) {
             return;
         } else if (!alias.contains("SERIAL")) {
-            slot.alias = draft.keepsRules() ? alias : null;
+            slot.alias = sketch.keepsRules() ? alias : null;
         } else if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
-            draft.options.put(TableTraits.SERIAL_TAG, "true");
+            sketch.options.put(TableTraits.SERIAL_TAG, "true");
         }
         if (STORED_AS_TEXT.contains(alias) && single.name().equals("TEXT")) {
-            ResolvedType.warnOfText(alias, draft.binding);
+            ResolvedType.warnOfText(alias, sketch.binding);
         }
     }
 
@@ -77,23 +77,23 @@ final class DraftNotes {
         List<String> columns =
                 index.projection().filter(clause -> clause.kind() == Statement.ProjectionKind.ALL).stream()
                         .flatMap(clause -> clause.included().stream())
-                        .flatMap(column -> draft.find(column).stream())
-                        .map(TableDraft.Slot::name)
+                        .flatMap(column -> sketch.find(column).stream())
+                        .map(TableSketch.Slot::name)
                         .toList();
         if (!columns.isEmpty()
-                && draft.isSqlTable()
+                && sketch.isSqlTable()
                 && index.kind() == Statement.IndexKind.DEFAULT
-                && draft.keepsRules()) {
+                && sketch.keepsRules()) {
             included.put(stored, columns);
         }
-        if (index.columns().stream().anyMatch(column -> column.order().isPresent()) && draft.keepsRules()) {
+        if (index.columns().stream().anyMatch(column -> column.order().isPresent()) && sketch.keepsRules()) {
             orders.put(
                     stored,
                     index.columns().stream()
                             .map(column -> column.order().orElse(""))
                             .toList());
         }
-        if (draft.idleIndexes.containsKey(name)) {
+        if (sketch.idleIndexes.containsKey(name)) {
             methods.put(stored, index.method().map(Enum::name).orElse("BTREE"));
         }
     }
@@ -115,7 +115,7 @@ final class DraftNotes {
     }
 
     boolean isValidated(String constraint) {
-        return !unvalidated.contains(constraint) || draft.checked.contains(constraint);
+        return !unvalidated.contains(constraint) || sketch.checked.contains(constraint);
     }
 
     void comment(String constraint, @Nullable String text) {
@@ -136,28 +136,28 @@ final class DraftNotes {
         notes.compute(newName, (same, old) -> note);
     }
 
-    /** Returns the notes on the parts that the draft still has. */
+    /** Returns the notes on the parts that the sketch still has. */
     CatalogNotes result() {
         return new CatalogNotes(
-                draft.columns.stream()
+                sketch.columns.stream()
                         .filter(slot -> slot.alias != null)
-                        .collect(Collectors.toMap(TableDraft.Slot::name, slot -> slot.alias)),
+                        .collect(Collectors.toMap(TableSketch.Slot::name, slot -> slot.alias)),
                 current(orders),
                 current(methods),
                 current(comments),
                 current(included),
-                draft.constraints.stream()
+                sketch.constraints.stream()
                         .map(TableConstraint::name)
                         .filter(name -> !isValidated(name))
                         .collect(Collectors.toSet()),
                 Maps.filterEntries(
                         owners,
-                        owner -> draft.sequences.contains(owner.getKey())
-                                && draft.slot(owner.getValue()).isPresent()));
+                        owner -> sketch.sequences.contains(owner.getKey())
+                                && sketch.slot(owner.getValue()).isPresent()));
     }
 
     private <T> Map<String, T> current(Map<String, T> notes) {
-        return Stream.concat(draft.partNames().stream(), Stream.of(draft.keyName()))
+        return Stream.concat(sketch.partNames().stream(), Stream.of(sketch.keyName()))
                 .map(TableKeys::indexName)
                 .filter(notes::containsKey)
                 .distinct()
