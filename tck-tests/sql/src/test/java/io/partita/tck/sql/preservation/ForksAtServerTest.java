@@ -322,7 +322,7 @@ class ForksAtServerTest {
     @Test
     void aDraftDeletesParentsWithoutOwningTheirChildren() throws Exception {
         try (Connection other = server.connect("admin", "");
-                Connection connection = server.connect("owner", "edition=2")) {
+                Connection connection = server.connect("owner", "")) {
             Answers.run(
                     other,
                     "CREATE TABLE own_parents (id INT PRIMARY KEY)",
