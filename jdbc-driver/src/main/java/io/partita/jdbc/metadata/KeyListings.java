@@ -129,6 +129,11 @@ public final class KeyListings {
             int hashed,
             @Nullable String condition,
             long items) {
+        ListedIndex {
+            parts = parts.stream().map(RuleText::bare).toList();
+            condition = RuleText.bare(condition);
+        }
+
         void addTo(List<@Nullable Object[]> rows, SqlTable table) {
             for (int i = 0; i < parts.size(); i++) {
                 String column = Objects.requireNonNullElse(RuleText.column(parts.get(i)), parts.get(i));

@@ -156,7 +156,8 @@ public final class RulesBinder {
         Scalar value = binder.bind(RuleText.parse(text));
         SqlType type = binder.types().of(value);
         boolean isFixed = type.isTemporal() || type == SqlType.BOOLEAN || type.stored() == AttributeType.N;
-        return new KeyPart(text, value, null, type, false, isFixed ? FIXED_BYTES : PackedBytes.LIMIT + 1);
+        return new KeyPart(
+                RuleText.bare(text), value, null, type, false, isFixed ? FIXED_BYTES : PackedBytes.LIMIT + 1);
     }
 
     private KeyPart part(Column column) {

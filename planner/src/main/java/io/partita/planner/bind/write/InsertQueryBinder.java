@@ -259,7 +259,9 @@ final class InsertQueryBinder {
                 throw new QueryException(
                         QueryErrorCode.NULL_KEY,
                         "the query has no column for the key attribute " + key
-                                + ": name one so, with AS, or list the attributes behind the table",
+                                + (put.table().isSqlTable()
+                                        ? ": list the columns behind the table, in the order of the query"
+                                        : ": name one so, with AS, or list the attributes behind the table"),
                         source.position());
             }
         }

@@ -57,7 +57,9 @@ public final class TableKeys {
             return "(bucket)";
         }
         PackedKey packed = table.rules().packed().get(attribute.name());
-        return packed == null ? attribute.name() : String.join(", ", packed.parts());
+        return packed == null
+                ? attribute.name()
+                : packed.parts().stream().map(RuleText::bare).collect(Collectors.joining(", "));
     }
 
     /** The condition of a partial index, or null. */

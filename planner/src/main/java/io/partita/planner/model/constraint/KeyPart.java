@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column or expression of a key, of an index or of a unique constraint, bound.
  *
+ * @param text as messages and plans show it
  * @param value what rows are compared by: a time by its order, and text without case in small letters
  * @param column the column that it is, or null
  * @param mostBytes the most bytes that it takes in a packed key, or {@link PackedBytes#LIMIT} if that is unknown

@@ -1,5 +1,6 @@
 package io.partita.planner.model.constraint;
 
+import io.partita.parser.StatementFormatter;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Expression;
@@ -97,6 +98,17 @@ public final class RuleText {
                         && path.steps().isEmpty()
                 ? path.root().text()
                 : null;
+    }
+
+    /** A text for people, without the switches around it; null for null. */
+    public static @Nullable String bare(@Nullable String text) {
+        if (text != null
+                && (text.startsWith(DIALECT_SWITCH + "(") || text.startsWith(TABLE_RULES_SWITCH + "("))
+                && parse(text) instanceof Expression.FunctionCall call
+                && isSwitch(call)) {
+            return bare(StatementFormatter.format(call.arguments().get(0)));
+        }
+        return text;
     }
 
     /** The columns that a text reads; none for null. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -47,7 +48,9 @@ final class InformationSchema {
                     .with("is_identity", row -> yesOrNo(!row.identity().isEmpty()))
                     .qualified("domain", ColumnTypeViews::domainOf)
                     .with("is_generated", row -> row.column().generated() == null ? "NEVER" : "ALWAYS")
-                    .with("generation_expression", row -> row.column().generated())
+                    .with(
+                            "generation_expression",
+                            row -> RuleText.bare(row.column().generated()))
                     .with("dtd_identifier", row -> String.valueOf(row.number()))
                     .with("is_self_referencing", row -> "NO")
                     .with("is_updatable", row -> row.relation() instanceof PgTable ? "YES" : null)

@@ -8,6 +8,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -486,7 +487,8 @@ public final class AccessPathChooser {
                 && packed.condition() != null
                 && !new PackedTerms(request.conjuncts(), estimator).implies(packed.condition())) {
             return "it holds only rows with "
-                    + TableKeys.condition(target.key(), request.table().rules().packed());
+                    + RuleText.bare(TableKeys.condition(
+                            target.key(), request.table().rules().packed()));
         }
         List<String> sparse = target.sparseBeyond(weighing.presumed());
         if (sparse.isEmpty()
