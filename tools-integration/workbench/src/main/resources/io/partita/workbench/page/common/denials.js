@@ -22,3 +22,8 @@ export function plainDenial(text) {
   const plain = `${user} may not ${table === "*" ? "do this" : `${verb} ${table}`}; the policies have to allow dynamodb:${action}`;
   return /\b[1-9][\d,]* (row|item)/.test(text) ? `${plain}\n${text}` : plain;
 }
+
+/** A warning keeps its own words before the denial. @param {string} text */
+export function plainWarning(text) {
+  return text.replace(/User: .*/s, plainDenial);
+}

@@ -1,5 +1,6 @@
 /** The outcome of one statement: its count and cost, its rows, and their export. */
 import { cost, withProgress } from "../common/api.js";
+import { plainWarning } from "../common/denials.js";
 import { button, counted, el, fill, message } from "../common/dom.js";
 import { grid } from "../common/grid.js";
 import { mentions } from "../common/script.js";
@@ -63,7 +64,7 @@ export async function resultOf(sql, cursor, session, progress) {
         hasRows && isRepeatable(sql) && button("Export", save, "small"),
       ),
       status,
-      page.warnings.map((warning) => message("warning", warning)),
+      page.warnings.map((warning) => message("warning", plainWarning(warning))),
       hasRows && rowsOf(sql, page),
     );
   }

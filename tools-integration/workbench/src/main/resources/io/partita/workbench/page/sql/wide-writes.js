@@ -22,20 +22,17 @@ function counting(sql) {
   return `SELECT COUNT(*) AS n FROM ${table}\n${where ? sql.slice(where.start, at("RETURNING")?.start) : ""}`;
 }
 
-/** The columns that an ALTER TABLE drops. One that the statement adds again keeps its values. @param {string} sql */
+/** The columns that an ALTER TABLE drops. @param {string} sql */
 function droppedColumns(sql) {
   const words = outerWords(sql);
-  const after = (/** @type {string} */ verb) =>
-    words.flatMap(({ word }, i) => {
-      const isOfColumn = word === verb && !OTHER_PARTS.test(words[i + 1]?.word ?? "");
-      const name = isOfColumn && words.slice(i + 1).find((next) => !/^(COLUMN|IF|NOT|EXISTS|`)$/.test(next.word));
-      return name ? [{ text: sql.slice(name.start, name.end), place: i }] : [];
-    });
-  return words[0]?.word === "ALTER" && words[1]?.word === "TABLE"
-    ? after("DROP")
-        .filter((drop) => !after("ADD").some((add) => add.text === drop.text && add.place > drop.place))
-        .map(({ text }) => text)
-    : [];
+  if (words[0]?.word !== "ALTER" || words[1]?.word !== "TABLE") {
+    return [];
+  }
+  return words.flatMap(({ word }, i) => {
+    const isOfColumn = word === "DROP" && !OTHER_PARTS.test(words[i + 1]?.word ?? "");
+    const name = isOfColumn && words.slice(i + 1).find((next) => !/^(COLUMN|IF|EXISTS|`)$/.test(next.word));
+    return name ? [sql.slice(name.start, name.end)] : [];
+  });
 }
 
 /** @param {string} sql @param {import("../common/api.js").Options} options @returns {Promise<boolean>} whether it is to run */
