@@ -74,11 +74,6 @@ final class WatchedStore implements UnloggedStore {
     }
 
     @Override
-    public void raiseFormat(Format format) {
-        store.raiseFormat(format);
-    }
-
-    @Override
     public void keepReserve() {
         store.keepReserve();
     }

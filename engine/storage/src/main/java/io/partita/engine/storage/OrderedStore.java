@@ -32,16 +32,6 @@ public interface OrderedStore extends OrderedReads, AutoCloseable {
         commit(batch);
     }
 
-    /** What earlier releases would misread, from the oldest on. */
-    enum Format {
-        ORDERED_KEYS,
-        CONVERSIONS,
-        RUNS
-    }
-
-    /** Durably marks the store as one that earlier releases refuse. The caller does so before it first stores such data. */
-    default void raiseFormat(Format format) {}
-
     /** Sets room aside on the device from now on. The caller then commits only what makes room while the store {@link #isFull}. */
     default void keepReserve() {}
 

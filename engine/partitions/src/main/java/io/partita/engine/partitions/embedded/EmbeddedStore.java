@@ -3,11 +3,8 @@ package io.partita.engine.partitions.embedded;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
-import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.gate.LinkIndexes;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityContext;
@@ -365,21 +362,6 @@ public final class EmbeddedStore implements CatalogChanges {
     public void make(CatalogCommand change) {
         if (change instanceof CatalogCommand.CloseTables close) {
             abandoned.checkAlive(close.publication().draft());
-        } else if (change.needsOrderedKeys()) {
-            ordered.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
-        } else if (change instanceof CatalogCommand.AlterTable alter
-                && alter.definition().settings().conversions().generation() > 0) {
-            ordered.raiseFormat(OrderedStore.Format.CONVERSIONS);
-        }
-        TableDefinition defined = change instanceof CatalogCommand.AlterTable alter
-                ? alter.definition()
-                : change instanceof CatalogCommand.CreateTable create ? create.definition() : null;
-        if (change instanceof CatalogCommand.ForkCommand
-                || (defined != null
-                        && (ForkName.isFork(defined.name())
-                                || defined.tags().containsKey(LinkIndexes.OPTION)
-                                || !defined.vectorIndexes().isEmpty()))) {
-            ordered.raiseFormat(OrderedStore.Format.RUNS);
         }
         if (change instanceof CatalogCommand.DropIndex drop) {
             links.around(drop, () -> apply(drop));

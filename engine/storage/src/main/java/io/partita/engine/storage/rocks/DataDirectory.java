@@ -3,7 +3,6 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.file.OwnerAccess;
-import io.partita.engine.storage.OrderedStore;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -73,7 +72,7 @@ final class DataDirectory implements AutoCloseable {
             DirectoryLock lock = DirectoryLock.take(path, path.resolve(LOCK), false);
             try {
                 // Again, because it may have been another's turn in between.
-                if (!checkIsOurs(path, kind) || !hasVersion(path, kind.kept())) {
+                if (!checkIsOurs(path, kind) || !hasVersion(path, kind.version())) {
                     writeFormat(path, kind.version());
                 }
                 OwnerAccess.create(path.resolve(DATA));
@@ -133,7 +132,7 @@ final class DataDirectory implements AutoCloseable {
         }
         if (lines.size() < 2 || !kind.reads(lines.get(1))) {
             throw foreign("The data directory " + path + " has the format '" + String.join(", ", lines)
-                    + "', and this program reads only up to '" + kind.latest()
+                    + "', and this program reads only up to '" + kind.version()
                     + "' here. Open it with the program that wrote it.");
         }
         return true;
@@ -149,21 +148,9 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static boolean hasVersion(Path path, List<String> versions) throws IOException {
-        return versions.stream()
-                .anyMatch(Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)::contains);
-    }
-
-    /** See {@link io.partita.engine.storage.OrderedStore#raiseFormat}. */
-    void raiseFormat(OrderedStore.Format format) {
-        try {
-            if (!isReadOnly() && !hasVersion(path, kind.versionsOf(format))) {
-                writeFormat(path, kind.versionsOf(format).get(0));
-                OwnerAccess.closeFiles(path);
-            }
-        } catch (IOException e) {
-            throw RocksFailure.ofFiles(path, e);
-        }
+    private static boolean hasVersion(Path path, String version) throws IOException {
+        return Files.readAllLines(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)
+                .contains(version);
     }
 
     /** All of it or nothing, also when the power goes. */

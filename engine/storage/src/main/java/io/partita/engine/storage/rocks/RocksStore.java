@@ -3,7 +3,6 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedReads;
-import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
@@ -210,14 +209,6 @@ public final class RocksStore implements UnloggedStore {
 
     RangeCache ranges() {
         return ranges;
-    }
-
-    @Override
-    public synchronized void raiseFormat(OrderedStore.Format format) {
-        if (closed) {
-            throw unavailable();
-        }
-        directory.raiseFormat(format);
     }
 
     @Override

@@ -17,6 +17,8 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of directories that are new, ours, somebody else's or in use. */
 class DataDirectoryTest {
@@ -27,7 +29,7 @@ class DataDirectoryTest {
     void makesADirectoryThatSaysWhatItIs() throws IOException {
         Path directory = parent.resolve("new/one");
         OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 5\n");
         assertThat(names(directory)).containsExactlyInAnyOrder("FORMAT", "LOCK", "data");
     }
 
@@ -70,34 +72,14 @@ class DataDirectoryTest {
         assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 5'");
     }
 
-    @Test
-    void aRaisedFormatStays() {
-        Path directory = parent.resolve("ordered");
-        try (OrderedStore store = OrderedStores.at(directory)) {
-            store.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
-        }
-        OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 3\n");
-        try (OrderedStore store = OrderedStores.at(directory)) {
-            store.raiseFormat(OrderedStore.Format.CONVERSIONS);
-            store.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
-        }
-        OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 4\n");
-        try (OrderedStore store = OrderedStores.at(directory)) {
-            store.raiseFormat(OrderedStore.Format.RUNS);
-        }
-        OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 5\n");
-    }
-
-    @Test
-    void raisesTheVersionOfAnOlderDirectoryWhichOlderReleasesThenRefuse() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void raisesTheVersionOfAnOlderDirectoryWhichOlderReleasesThenRefuse(int version) throws IOException {
         Path directory = parent.resolve("older");
         OrderedStores.at(directory).close();
-        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 1\n");
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion " + version + "\n");
         OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 5\n");
     }
 
     @Test

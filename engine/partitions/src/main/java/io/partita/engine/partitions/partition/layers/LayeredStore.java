@@ -128,11 +128,6 @@ public record LayeredStore(OrderedStore stored, StagedCatalog catalog, boolean i
     }
 
     @Override
-    public void raiseFormat(Format format) {
-        stored.raiseFormat(format);
-    }
-
-    @Override
     public void keepReserve() {
         stored.keepReserve();
     }
