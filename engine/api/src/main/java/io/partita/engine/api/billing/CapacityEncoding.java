@@ -223,8 +223,8 @@ public final class CapacityEncoding {
                         each.number("last"),
                         Math.toIntExact(each.number("set")),
                         each.fraction("units"),
-                        each.has("placement") ? each.text("placement") : "",
-                        each.has("reason") ? each.text("reason") : ""))
+                        each.text("placement"),
+                        each.text("reason")))
                 .toList();
     }
 
