@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public final class LinkIndexes {
     /**
      * The option with the ids of the foreign keys that an index may serve. That depends on how the parent compares values, which the child's
-     * definition does not show. It is no part of the rules, because older drivers would drop it from those.
+     * definition does not show.
      */
     public static final String OPTION = "partita.indexed_links";
 

@@ -40,7 +40,7 @@ public final class UniqueIndexes {
 
     private UniqueIndexes() {}
 
-    /** The ids of the constraints that an index can serve. It has to be ordered, because that keeps older releases from opening its directory. */
+    /** The ids of the constraints that an index can serve. It has to be ordered. */
     public static List<AttributeValue> servedBy(TableDefinition table, IndexDefinition index) {
         KeySchema key = index.key();
         return !isFit(table, index)

@@ -4,8 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The tags of streams. The catalog keeps them among the tags of their table, under a prefix that no client may use. So nodes of older
- * releases keep them too.
+ * The tags of streams. The catalog keeps them among the tags of their table, under a prefix that no client may use.
  */
 public final class StreamTags {
     private static final String PREFIX = "aws:stream/";

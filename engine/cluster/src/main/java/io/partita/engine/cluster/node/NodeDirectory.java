@@ -34,7 +34,7 @@ final class NodeDirectory {
     private static final String FIRST_VERSION = "partita node\nversion 1\n";
     private static final String NEWEST_VERSION = "partita node\nversion 4\n";
 
-    /** Version 2 may have ordered keys, version 3 conversions, and version 4 runs and forks. An older release would take such replicas for damaged. */
+    /** Version 2 may have ordered keys, version 3 conversions, and version 4 runs and forks. */
     private static final Pattern KNOWN_VERSION = Pattern.compile("^partita node\nversion ([1-4])\n");
 
     private final NodeDisk disk;

@@ -60,7 +60,7 @@ final class CatalogCommandEncoding {
     private static final int SPLIT_PARTITION = 31;
     private static final int LOCATE_TABLE = 92;
 
-    /** Precedes the kind of a command that needs ordered keys, so that an older replica stops and does not misread it. */
+    /** Precedes the kind of a command that needs ordered keys. The position of a split then has a key. */
     private static final int WITH_ORDERED_KEYS = 118;
 
     private static final int KEEP_HISTORY = 119;

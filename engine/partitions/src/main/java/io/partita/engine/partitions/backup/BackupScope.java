@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the tables of a backup, which change while it waits for the commit of a draft. Safe for any number of threads. */
 final class BackupScope {
-    /** The ids of the tables at the start. Releases before 0.6.0 write and read only this part of a job. */
+    /** The ids of the tables at the start. A job that a release before 0.6.0 has stored has only this part. */
     private static final String TABLES = "tables";
 
     /** The name of the table at the start, or {@link #ALL}. */

@@ -180,7 +180,7 @@ public final class DefinitionEncoding {
         return list(key.attributes(), attribute -> encode(key, attribute));
     }
 
-    /** Older releases pass over the two marks. From an archive or another region, they then build a table that is not ordered. */
+    /** The two marks are left out where they are false. */
     private static AttributeValue encode(KeySchema key, KeyAttribute attribute) {
         Map<String, AttributeValue> entries = new HashMap<>();
         entries.put("name", AttributeValue.of(attribute.name()));

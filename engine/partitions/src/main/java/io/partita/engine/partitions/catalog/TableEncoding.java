@@ -168,7 +168,7 @@ public final class TableEncoding {
                 : KeyPosition.of(document.number(name));
     }
 
-    /** An older release would look for the items of an ordered key in the wrong places, so it must not find their partitions. */
+    /** Stored catalogs have the partitions of an ordered key under a name of their own. */
     private static String partitionsMember(KeySchema key) {
         return key.ordered() ? "orderedPartitions" : "partitions";
     }

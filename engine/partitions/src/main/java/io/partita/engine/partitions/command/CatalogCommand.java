@@ -189,7 +189,7 @@ public sealed interface CatalogCommand extends Command {
     /** Drops the forks of a draft that has been folded or given up, and releases its tables. */
     record EndDraft(String draft) implements ForkCommand {}
 
-    /** Whether it creates an ordered key, or splits one of its buckets. Releases before 0.4.0 must not apply it. */
+    /** Whether it creates an ordered key, or splits one of its buckets. Logs mark such a command. */
     default boolean needsOrderedKeys() {
         return (this instanceof CreateTable create && create.definition().hasOrderedKeys())
                 || (this instanceof CreateIndex index

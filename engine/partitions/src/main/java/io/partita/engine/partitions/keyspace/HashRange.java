@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record HashRange(KeyPosition start, @Nullable KeyPosition end) {
     private static final BigInteger HASHES = BigInteger.ONE.shiftLeft(64);
 
-    /** In a message, these two hashes announce a range with keys. No range has them, so older releases refuse it. */
+    /** In a message, these two hashes announce a range with keys. No range has them. */
     private static final long KEYED_FIRST = -1;
 
     private static final long KEYED_LAST = -2;

@@ -48,7 +48,7 @@ public record KeyPosition(long hash, byte[] key) implements Comparable<KeyPositi
         return storageKey;
     }
 
-    /** Writes the hash, and the key only if the reader expects one: releases before 0.4.0 know none. */
+    /** Writes the hash, and the key only if the reader expects one. */
     public void write(ByteWriter writer, boolean withKey) {
         writer.writeSigned(hash);
         if (withKey) {

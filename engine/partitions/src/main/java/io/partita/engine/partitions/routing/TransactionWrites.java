@@ -174,7 +174,7 @@ final class TransactionWrites {
 
     /**
      * Refuses small writes of many large items, all of which a replica would have to hold at once. The replicas cannot
-     * decide that themselves, because those of older releases would decide otherwise.
+     * decide that themselves, because they have to apply the commands of existing logs as before.
      */
     private void checkStoredSize(List<PreparedWrite> writes, TransactionLimit limit) {
         long bytes = writes.stream()

@@ -76,8 +76,8 @@ final class SharedParts {
     }
 
     /**
-     * A definition with the value of a part. An ordered index is shared twice. A region of release 0.3.0 reads only the part
-     * without the order; otherwise it would publish the index that it has built as a change, and so undo the order everywhere.
+     * A definition with the value of a part. An ordered index is shared twice, with and without its order. Stored definitions have
+     * both parts, and {@link #value} takes the ordered one only while it agrees with the other.
      */
     static SharedDefinition with(SharedDefinition shared, String name, @Nullable AttributeValue value, String author) {
         AttributeValue plain = value != null && isIndex(name) ? withoutOrder(value) : value;

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 /**
  * Sends a request about items to a Partita server without the SDK, which takes several times as long as the server.
  * The request is the one that the SDK would send, so the server checks it in the same way. Only a {@link CompactAnswer}
- * is read here. The SDK reads any other: an error, the JSON of an older server, the page of a gateway. Safe for any
+ * is read here. The SDK reads any other: an error, an answer in JSON, the page of a gateway. Safe for any
  * number of threads.
  */
 record DirectClient(HttpPool pool, URI address, RequestSigner signer) {

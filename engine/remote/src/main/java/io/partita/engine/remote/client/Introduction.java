@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * hyphen for an address that it does not know.
  *
  * @param own the one that answers, or null if it says nothing of that kind
- * @param cluster the id of its cluster; empty for a single server, and for a node of release 0.5.0 or earlier
+ * @param cluster the id of its cluster; empty for a single server, and for a node that names none
  */
 record Introduction(@Nullable NodeLocation own, List<NodeLocation> others, String cluster) {
     static final Introduction NOTHING = new Introduction(null, List.of(), "");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record SessionHandshake(DirectClient client, String protocol) {
     private static final int SWITCHING_PROTOCOLS = 101;
 
-    /** Null for any answer but the expected ones: that of an older server, of a gateway, or a refusal. */
+    /** Null for any answer but the expected ones: that of a server without sessions, of a gateway, or a refusal. */
     @Nullable
     SessionLink make(String tablePrefix, Attempt attempt, NodeChoice node) {
         FramedConnection connection = client.pool().separate(client.address(), node);

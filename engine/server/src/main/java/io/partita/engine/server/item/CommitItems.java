@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Takes one part of a transaction that is larger than TransactWriteItems allows, or that has read ranges. Each part is checked as a request of
  * that operation, entry by entry. The part that completes the transaction commits it, and gets its outcome.
  *
- * <p>CommitDraft is the same with a publication. It has a name of its own, so that an older server cannot overlook that.
+ * <p>CommitDraft is the same with a publication.
  */
 final class CommitItems implements Operation {
     /** How many entries the earlier parts have. */

@@ -73,7 +73,7 @@ final class ScanOperation implements Operation {
         PUBLIC,
         /** Partita's own Scan, which allows ConsistentRead on a global index. */
         OWN,
-        /** The same with a range. It has a name of its own, because an older server would pass over the member. */
+        /** The same with a range. It has a name of its own, because the protocol's Scan has no such member. */
         RANGE
     }
 

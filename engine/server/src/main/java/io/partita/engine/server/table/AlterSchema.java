@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * PutItem. Its item has the {@code schema}, the {@code version} that the caller has read, and a {@code name} if the table
  * gets a new one. The caller needs the right to tag the table, as at Amazon.
  *
- * <p>ConvertItems is the same with a {@code conversion}. It has a name of its own, so that an older server cannot overlook that.
+ * <p>ConvertItems is the same with a {@code conversion}.
  */
 final class AlterSchema implements Operation {
 

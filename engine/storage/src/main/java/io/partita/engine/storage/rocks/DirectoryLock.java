@@ -33,7 +33,7 @@ final class DirectoryLock implements Closeable {
     private static final String ANOTHER_PROCESS = "another process";
 
     /**
-     * Channels to files that this JVM has locked without a claim, as a driver of release 0.1.0 does. They must stay
+     * Channels to files that this JVM has locked without a claim, as where a directory cannot be locked. They must stay
      * open. The next attempt on the same file uses the channel again.
      */
     private static final Map<ChannelKey, FileChannel> KEPT_OPEN = new ConcurrentHashMap<>();

@@ -93,7 +93,7 @@ public final class StagedGuards {
 
     /**
      * Whether a transaction gives a value to one row alone, while another row keeps it. The condition on the guard cannot see that: the guard is the same
-     * after its row has given up the value and taken it again, and a driver of 0.3.0 does not know shared guards.
+     * after its row has given up the value and taken it again.
      *
      * @param rowAfter gives the row of a storage key as the transaction leaves it
      */

@@ -33,7 +33,7 @@ public final class PreparedItems {
     /** More are refused, so that lost coordinators cannot fill the memory. */
     public static final int MOST = 300_000;
 
-    /** The limit for transactions of the ledger, which replicas of older releases apply too. */
+    /** The limit for transactions of the ledger. It must stay, because all replicas have to apply old logs alike. */
     public static final int MOST_OF_LEDGER = 100_000;
 
     private static final byte[] PREFIX = {(byte) Space.PREPARED.code()};
