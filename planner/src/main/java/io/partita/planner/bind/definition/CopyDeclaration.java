@@ -1,6 +1,5 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CREATE TABLE … AS to the declaration that it stands for. The rows of one table keep its key and its kind if they have that
+ * CREATE TABLE … AS to the declaration that it stands for. The rows of one document table keep its key and its kind if they have that
  * key. Any other query gives a table without a primary key.
  */
 final class CopyDeclaration {
@@ -63,19 +62,15 @@ final class CopyDeclaration {
                         : new Identifier(columns.get(place).label(), true, position))
                 .toList();
         SqlTable source = source();
-        List<Integer> key = source == null ? List.of() : key(source, columns);
-        if (!key.isEmpty()
-                && (binding.has(Meaning.COPIES_WITHOUT_KEYS)
-                        || (source.isSqlTable() && binding.hasOnSqlTables(Meaning.COPIES_WITHOUT_KEYS)))) {
-            key = List.of();
-        }
-        boolean isDocument = !key.isEmpty() && !source.isSqlTable();
+        boolean isOfDocuments = source != null && !source.isSqlTable();
+        List<Integer> key =
+                isOfDocuments && !binding.has(Meaning.COPIES_WITHOUT_KEYS) ? key(source, columns) : List.of();
         List<ColumnDeclaration> declared = new ArrayList<>();
         for (int place = 0; place < columns.size(); place++) {
             if (!columns.get(place).isSampled()
                     || place < statement.columns().size()
                     || query.query().star() == null) {
-                Optional<KeyRole> role = isDocument && key.contains(place)
+                Optional<KeyRole> role = key.contains(place)
                         ? Optional.of(key.get(0) == place ? KeyRole.PARTITION_KEY : KeyRole.SORT_KEY)
                         : Optional.empty();
                 declared.add(new ColumnDeclaration(
@@ -93,29 +88,17 @@ final class CopyDeclaration {
                         position));
             }
         }
-        List<ConstraintClause> primary = key.isEmpty() || isDocument
-                ? List.of()
-                : List.of(new ConstraintClause(
-                        Optional.empty(),
-                        new ConstraintClause.Primary(
-                                key.stream().map(names::get).toList()),
-                        true,
-                        true,
-                        position));
         Statement.CreateTable create = new Statement.CreateTable(
                 statement.ifNotExists(),
                 statement.table(),
                 declared,
                 List.of(),
-                primary,
                 List.of(),
                 List.of(),
-                isDocument
-                                || source == null
-                                || source.isSqlTable()
-                                || query.query().star() == null
-                        ? statement.options()
-                        : open(statement.options(), position),
+                List.of(),
+                isOfDocuments && key.isEmpty() && query.query().star() != null
+                        ? open(statement.options(), position)
+                        : statement.options(),
                 position);
         return new BoundStatement.Inserting(
                 query,
@@ -190,9 +173,7 @@ final class CopyDeclaration {
     private String computed(ColumnDescription column) {
         if (column.form().equals(ValueForm.VECTOR)) {
             return VectorValues.TYPE;
-        } else if (!(column.isOfSqlTables()
-                ? binding.hasOnSqlTables(Meaning.TYPED_NUMBERS)
-                : binding.has(Meaning.TYPED_NUMBERS))) {
+        } else if (!column.isOfSqlTables() && !binding.has(Meaning.TYPED_NUMBERS)) {
             return column.certainType().sqlName();
         } else if (column.form().equals(ValueForm.REAL)) {
             return "REAL";

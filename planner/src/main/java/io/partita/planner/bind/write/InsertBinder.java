@@ -49,7 +49,6 @@ import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
@@ -116,8 +115,7 @@ public final class InsertBinder {
                     "this view takes neither whole items nor a conflict's target; write the table " + table.name()
                             + " itself",
                     written.table().position());
-        } else if (source instanceof InsertRows rows
-                && (isOfView || (table.isSqlTable() && binding.hasOnSqlTables(Meaning.INSERT_BY_POSITION)))) {
+        } else if (source instanceof InsertRows rows && (isOfView || table.isSqlTable())) {
             return new InsertRows(
                     target.filled(rows.columns(), rows.rows().get(0).elements().size(), rows.position()),
                     rows.rows(),

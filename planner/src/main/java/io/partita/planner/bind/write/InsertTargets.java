@@ -11,7 +11,6 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution.Warning;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides where the columns of INSERT … SELECT go if the statement lists none: into the attributes of their names, or into
- * the declared columns by position. The sampled attributes of a star always keep their names.
+ * the declared columns by position. A SQL table always takes them by position. The sampled attributes of a star keep their names.
  */
 final class InsertTargets {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
@@ -60,7 +59,7 @@ final class InsertTargets {
         List<String> byName = columns.stream()
                 .map(column -> find(column).map(Column::name).orElse(column.label()))
                 .toList();
-        boolean isByPosition = table.isSqlTable() && binding.hasOnSqlTables(Meaning.INSERT_BY_POSITION);
+        boolean isByPosition = table.isSqlTable();
         if (!isByPosition && goesByName(fixed, byName, star != null)) {
             warnIfPositionsDiffer(fixed, star != null);
             return byName;
@@ -82,14 +81,11 @@ final class InsertTargets {
     }
 
     private boolean goesByName(List<ColumnDescription> fixed, List<String> byName, boolean isStar) {
-        boolean fitsByPosition = fixed.size() <= declared.size();
         if (!fitsByName(byName)) {
             // If neither way fits, the error about the names is the more helpful one.
-            return fixed.size() != declared.size() && !(table.isSqlTable() && fitsByPosition);
+            return fixed.size() != declared.size();
         } else if (fixed.stream().allMatch(column -> find(column).isPresent())) {
             return true;
-        } else if (table.isSqlTable()) {
-            return !fitsByPosition && (isStar || (areNames(fixed) && byName.containsAll(declared)));
         }
         return isStar
                 || (areNames(fixed)
@@ -104,7 +100,7 @@ final class InsertTargets {
 
     /** For a document table, positions mean something only if the query spells out as many columns as it declares. */
     private void warnIfPositionsDiffer(List<ColumnDescription> fixed, boolean isStar) {
-        if (table.isSqlTable() ? fixed.size() <= declared.size() : !isStar && fixed.size() == declared.size()) {
+        if (!isStar && fixed.size() == declared.size()) {
             IntStream.range(0, fixed.size())
                     .filter(place -> !isInPlace(fixed, place))
                     .findFirst()

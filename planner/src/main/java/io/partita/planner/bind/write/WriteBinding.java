@@ -101,8 +101,7 @@ public final class WriteBinding {
                 : binding.table(table).definition().columns().stream()
                         .limit(
                                 binding.has(Meaning.INSERT_BY_POSITION)
-                                                || (binding.table(table).isSqlTable()
-                                                        && binding.hasOnSqlTables(Meaning.INSERT_BY_POSITION))
+                                                || binding.table(table).isSqlTable()
                                         ? row.elements().size()
                                         : Long.MAX_VALUE)
                         .map(column -> new Identifier(column.name(), true, position))

@@ -45,11 +45,11 @@ public enum Meaning {
     POSTGRESQL_TEXT,
     /** A SQL table has only the columns that it declares. */
     DECLARED_NAMES,
-    /** Without a list of columns, INSERT fills the first declared ones in their order. */
+    /** Without a list of columns, INSERT fills the first declared ones of a document table too, as it does those of a SQL table. */
     INSERT_BY_POSITION,
     /** A view of the rows of one table can be written. */
     WRITABLE_VIEWS,
-    /** A new SQL table is closed, keeps its constraints against every writer, and gets no key that it does not declare. */
+    /** A new SQL table is closed, and keeps its constraints against every writer. */
     STRICT_TABLES,
     /** Unless properties say otherwise, statements are atomic, read strongly and lock what they write. */
     STRICT_STATEMENTS,
@@ -81,7 +81,7 @@ public enum Meaning {
     COMPUTED_UUIDS,
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS,
-    /** CREATE TABLE … AS gives its table no key. */
+    /** CREATE TABLE … AS gives the copy of a document table no key either. */
     COPIES_WITHOUT_KEYS,
     /** The catalog has PostgreSQL's types, and the information schema lists the same relations and sequences. */
     EXACT_CATALOG,
@@ -97,9 +97,7 @@ public enum Meaning {
             TYPED_ARRAYS,
             POSTGRESQL_TEXT,
             DECLARED_NAMES,
-            INSERT_BY_POSITION,
-            STRICT_TABLES,
-            COPIES_WITHOUT_KEYS);
+            STRICT_TABLES);
 
     /** The dialect that has it for every value, or null if only SQL tables have it. */
     private final @Nullable Dialect dialect;
