@@ -37,10 +37,10 @@ final class RulesEncoding {
     /** A driver refuses to write a table whose rules have a later version: it might miss a constraint. */
     static final int VERSION = 2;
 
-    /** The version of release 0.3.0, which rules keep unless they need the later one. */
+    /** Rules keep it unless they need the later one. Schemas are compared as documents, so all releases must choose alike. */
     static final int FIRST_VERSION = 1;
 
-    /** Rules have it only during the commit of a draft, which an older driver would take for an abandoned change. */
+    /** Rules have it only with the mark of a journal, which release 0.5.0 has left. */
     private static final int OF_DRAFTS = 3;
 
     private RulesEncoding() {}

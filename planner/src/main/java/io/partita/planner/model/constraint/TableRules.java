@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequences those that are dropped with the table, beside that of its identity column
  * @param referrers the tables that may have foreign keys to this one. Their own rules say whether they have
  * @param lastId the highest id that a constraint or a hidden attribute has had. Raising it also outdates the plans of other clients
- * @param childVersion the highest {@link #version} that a table with a foreign key to this one has had. A driver that cannot read those
- *     rules would delete parents without a look at their children, so it must not write this table either
+ * @param childVersion the {@link #version} that a release before 0.7.0 has passed on from a table with a foreign key to this one. It stays,
+ *     so that unchanged rules are encoded as they are stored
  * @param guards null if no constraint needs them
  * @param change null unless one is under way or was interrupted
  */
@@ -101,8 +101,8 @@ public record TableRules(
                 .findFirst();
     }
 
-    /** The version of the format that a driver has to know to write the table. */
-    public int version() {
+    /** The first version of the format that has all these rules. */
+    int version() {
         boolean isOfFirst = declarations.types().isEmpty()
                 && declarations.generated().isEmpty()
                 && all(TableConstraint.Unique.class).stream()
@@ -155,7 +155,7 @@ public record TableRules(
     }
 
     /** The rules after a table has got a foreign key to this one, or new guards for it. They differ from all earlier ones. */
-    public TableRules referredToBy(String table, TableRules ofTable) {
+    public TableRules referredToBy(String table) {
         return new TableRules(
                 constraints,
                 packed,
@@ -164,7 +164,7 @@ public record TableRules(
                 sequences,
                 Stream.concat(referrers.stream(), Stream.of(table)).distinct().toList(),
                 lastId + 1,
-                Math.max(childVersion, ofTable.version()),
+                childVersion,
                 guards,
                 change);
     }

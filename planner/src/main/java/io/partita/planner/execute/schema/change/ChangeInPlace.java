@@ -391,8 +391,7 @@ final class ChangeInPlace {
                 .map(IndexDefinition::name)
                 .toList();
         boolean dropsGuards = hadGuards && (!keepsGuards || target.rules().guards() == null);
-        boolean announces = (!target.name().equals(before.name())
-                        || target.rules().version() > before.rules().version())
+        boolean announces = !target.name().equals(before.name())
                 && !RelatedTables.parents(target.rules(), target.name()).isEmpty();
         return new Steps(
                 true,
@@ -489,7 +488,7 @@ final class ChangeInPlace {
                 && built.stream()
                         .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
                                 && key.parent().equals(parent)));
-        completion.related().announce(lease, target.name(), target.rules(), parents);
+        completion.related().announce(lease, target.name(), parents);
     }
 
     private void stage(ChangeLease lease, Steps steps, List<Item> rows, RowAudit audit) {

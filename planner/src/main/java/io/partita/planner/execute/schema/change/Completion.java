@@ -144,7 +144,7 @@ record Completion(ChangeContext context, RelatedTables related) {
         Set<String> former = RelatedTables.parents(lease.table().rules(), name);
         former.removeAll(parents);
         related.withdraw(lease, name, former);
-        related.announce(lease, name, TableRules.of(steps.schema()), steps.announces() ? parents : Set.of());
+        related.announce(lease, name, steps.announces() ? parents : Set.of());
         related.follow(lease, steps.followers());
     }
 

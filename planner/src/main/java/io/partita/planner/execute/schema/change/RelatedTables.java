@@ -11,9 +11,7 @@ import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -32,7 +30,7 @@ record RelatedTables(ChangeContext context, Settling settling) {
     }
 
     /** Tells parents of a child. That outdates the plans of all their writers, which then wait for the child's change. */
-    void announce(ChangeLease lease, String child, TableRules ofChild, Set<String> parents) {
+    void announce(ChangeLease lease, String child, Set<String> parents) {
         Duration delay = Duration.ZERO;
         for (String parent : parents) {
             Duration ofParent = change(lease, parent, rules -> {
@@ -40,28 +38,11 @@ record RelatedTables(ChangeContext context, Settling settling) {
                 for (String other : rules.referrers()) {
                     living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
                 }
-                return living.referredToBy(child, ofChild);
+                return living.referredToBy(child);
             });
             delay = Collections.max(List.of(delay, ofParent));
         }
-        raiseAncestors(lease, ofChild.version(), parents, new HashSet<>(Set.of(child)));
         lease.outlast(delay);
-    }
-
-    /** A parent whose rules have got a later version passes that on to its own parents. */
-    private void raiseAncestors(ChangeLease lease, int version, Set<String> tables, Set<String> met) {
-        for (String name : version == TableRules.NONE.version() ? Set.<String>of() : tables) {
-            SqlTable table = met.add(name) ? context.describe(name) : null;
-            if (table != null) {
-                Set<String> parents = parents(table.rules(), name);
-                parents.removeAll(met);
-                parents.removeIf(parent -> Optional.ofNullable(context.describe(parent))
-                        .filter(found -> found.rules().version() < version)
-                        .isEmpty());
-                parents.forEach(parent -> change(lease, parent, rules -> rules.referredToBy(name, table.rules())));
-                raiseAncestors(lease, version, parents, met);
-            }
-        }
     }
 
     private boolean exists(String table) {

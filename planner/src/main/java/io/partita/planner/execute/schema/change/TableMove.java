@@ -150,9 +150,7 @@ record TableMove(ChangeContext context, Settling settling) {
             context.createIfAbsent(
                     lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
         }
-        settling.completion()
-                .related()
-                .announce(lease, name, target.rules(), RelatedTables.parents(target.rules(), name));
+        settling.completion().related().announce(lease, name, RelatedTables.parents(target.rules(), name));
     }
 
     private void copy(ChangeLease lease, SqlTable successor, SqlTable target, RowRewrite rewrite) {

@@ -74,9 +74,8 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
     private boolean fits(SqlTable child, ForeignKey key, SqlTable found) {
         // Only a table with rules has its columns bound, so the parent is taken as it will be with this child.
         TableSchema schema = RestoredRules.settled(found.definition().schema());
-        SqlTable parent = with(
-                found,
-                TableRules.of(schema).referredToBy(child.name(), child.rules()).in(schema));
+        SqlTable parent =
+                with(found, TableRules.of(schema).referredToBy(child.name()).in(schema));
         try {
             Reference unused = Reference.of(child, key, parent);
         } catch (QueryException noSuchKey) {
