@@ -47,7 +47,11 @@ record DraftCompletion(ChangeContext context) {
                 release(marked);
                 return true;
             }
-            return tryTakeOver(journal);
+            if (!ChangeLease.hasExpired(journal, context)) {
+                return false;
+            }
+            takeOver(journal);
+            return true;
         } catch (QueryException | StoreException failure) {
             // A client with more rights, or one that came first, does the work.
             if (isOvertaken(failure) || QueryException.ofEither(failure).isDenial()) {
@@ -55,15 +59,6 @@ record DraftCompletion(ChangeContext context) {
             }
             throw failure;
         }
-    }
-
-    /** Ends the commit of a journal. Returns false if its owner may still be at work. */
-    boolean tryTakeOver(SqlTable journal) {
-        if (!ChangeLease.hasExpired(journal, context)) {
-            return false;
-        }
-        takeOver(journal);
-        return true;
     }
 
     /** Ends the commit of a journal, unless its lease has been renewed since it was described. */

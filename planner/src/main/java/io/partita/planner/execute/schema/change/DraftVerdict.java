@@ -26,8 +26,6 @@ import java.util.Objects;
  */
 record DraftVerdict(List<Fate> tables, long end, long rows) {
 
-    static final DraftVerdict GIVEN_UP = new DraftVerdict(List.of(), 0, 0);
-
     private static final long POSITION = -1;
 
     /**
@@ -48,37 +46,27 @@ record DraftVerdict(List<Fate> tables, long end, long rows) {
         }
     }
 
-    WriteRequest writeTo(String journal) {
+    /** Writes the empty verdict, unless the journal has one. */
+    private static WriteRequest givingUp(String journal) {
         String key = RowLog.KEY.partition().name();
-        List<AttributeValue> fates = tables.stream()
-                .<AttributeValue>map(fate -> AttributeValue.of(Map.of(
-                        "held",
-                        AttributeValue.of(fate.held()),
-                        "name",
-                        AttributeValue.of(fate.name()),
-                        "emptied",
-                        AttributeValue.of(fate.isEmptied()),
-                        "conversion",
-                        fate.conversion().encode())))
-                .toList();
         return new WriteRequest.Put(
                 journal,
                 Item.of(Map.of(
                         key,
                         AttributeValue.of(POSITION),
                         "tables",
-                        AttributeValue.of(fates),
+                        AttributeValue.of(List.<AttributeValue>of()),
                         "end",
-                        AttributeValue.of(end),
+                        AttributeValue.of(0),
                         "rows",
-                        AttributeValue.of(rows))),
+                        AttributeValue.of(0))),
                 new WriteOptions(new Condition.NotExists(Path.of(key)), ReturnValues.NONE, false));
     }
 
     /** Gives a draft up unless it is committed, and returns what holds for good. */
     static DraftVerdict settle(ChangeContext context, ChangeLease journal) {
         String table = journal.table().name();
-        context.send(journal, List.of(GIVEN_UP.writeTo(table)));
+        context.send(journal, List.of(givingUp(table)));
         StoredMap item = new StoredMap(Objects.requireNonNull(context.store()
                         .get(new GetRequest(table, RowLog.key(POSITION), Projection.ALL, true))
                         .item())
