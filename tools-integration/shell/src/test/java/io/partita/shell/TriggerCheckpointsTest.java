@@ -155,8 +155,7 @@ final class TriggerCheckpointsTest {
         assertThat(deliver(0)).containsExactly("10");
         assertThat(deliver(0)).isEmpty();
         last.insert(11).insert(12);
-        sql("UPDATE partita_triggers SET shards.b = '11' WHERE id = 'orders/a'");
-        assertThat(deliver(0)).containsExactly("12");
+        assertThat(deliver(0)).containsExactly("11", "12");
     }
 
     @Test

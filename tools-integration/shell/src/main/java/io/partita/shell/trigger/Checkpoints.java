@@ -11,7 +11,6 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
@@ -67,18 +66,9 @@ final class Checkpoints {
                         null,
                         ofTrigger(),
                         new Update.SetTo(begun, new Update.IfNotExists(begun, new Update.Constant(now()))));
-        String number =
-                later(OwnedItem.text(item, CHECKPOINT), progress.inherited().get(shard));
+        String own = OwnedItem.text(item, CHECKPOINT);
+        String number = own == null ? progress.inherited().get(shard) : own;
         return new Checkpoint(OLDEST.equals(number) ? null : number, OwnedItem.time(item, BEGUN));
-    }
-
-    /** A process of release 0.3.0 may have run since the item was written. */
-    private static @Nullable String later(@Nullable String own, @Nullable String inherited) {
-        if (own == null || END.equals(inherited)) {
-            return inherited;
-        }
-        boolean areNumbers = inherited != null && inherited.matches("[0-9]+") && own.matches("[0-9]+");
-        return areNumbers && new BigInteger(inherited).compareTo(new BigInteger(own)) > 0 ? inherited : own;
     }
 
     /** Marks a shard that is not to be read. It needs no claim before. */

@@ -33,7 +33,7 @@ record TriggerProgress(
     private static final String GENERATION = "generation";
     private static final String SHARDS = "shards";
 
-    /** Holds a label, because release 0.3.0 leaves it as it is when it begins the next stream. */
+    /** Holds the label of the stream that is over. */
     private static final String FINISHED = "finished";
 
     static TriggerProgress of(Item item) {
