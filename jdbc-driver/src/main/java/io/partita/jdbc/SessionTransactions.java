@@ -158,7 +158,7 @@ final class SessionTransactions {
         if (!(query.lastPlan() instanceof Plan.Transacting)) {
             advisoryLocks.requireHeld();
         }
-        // A definition that no longer binds must fail before it commits the transaction.
+        // A definition is bound again first, because its last plan may be outdated.
         Plan plan = query.lastPlan().defines() ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Reading || plan instanceof Plan.Writing) {
             return run(query, parameters, execution);
@@ -368,10 +368,7 @@ final class SessionTransactions {
 
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         discard();
-        return begin(session.begin(level), isExplicit, isReadOnly, level);
-    }
-
-    private Current begin(SessionTransaction transaction, boolean isExplicit, boolean isReadOnly, Isolation level) {
+        SessionTransaction transaction = session.begin(level);
         Current begun = new Current(
                 transaction, new SavepointStack(transaction, settings, lasting), level, isExplicit, isReadOnly);
         current = begun;

@@ -9,8 +9,8 @@ import io.partita.planner.model.session.Isolation;
 import java.sql.SQLException;
 
 /**
- * PostgreSQL's transaction blocks. Within a block the connection has no auto-commit, so the block goes on after a definition has
- * committed its earlier writes.
+ * PostgreSQL's transaction blocks. Within a block the connection has no auto-commit, so the block goes on after a definition that
+ * no rollback undoes.
  */
 final class TransactionBlock {
     private final DirectConnection connection;

@@ -34,7 +34,7 @@ final class ServedTransaction {
     /** The transaction, which begins if there is none. */
     LocalTransaction in(SessionRequest.Mode mode) {
 
-        // A driver of 0.4 does not discard a transaction that it has taken into its own process.
+        // A transaction that holds nothing must not pass its isolation on to the next one.
         if (mode.isolation() != isolation && held() == Reply.Held.NOTHING) {
             discard();
         }

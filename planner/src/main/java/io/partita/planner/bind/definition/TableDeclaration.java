@@ -188,9 +188,7 @@ final class TableDeclaration {
             if (sketch.binding.catalog().isOnEngine()
                     && !sketch.binding.options().transactions().hasAmazonLimits()) {
                 sketch.options.put(TableSchema.ANY_INDEX_KEYS, "true");
-                if (sketch.storeOrdersKeys()) {
-                    sketch.keyOrder = TableSketch.KeyOrder.STORE;
-                }
+                sketch.keyOrder = TableSketch.KeyOrder.STORE;
             }
         }
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
- * because older drivers print such tags in SHOW CREATE TABLE as options that they cannot read back.
+ * because SHOW CREATE TABLE prints such tags as options.
  */
 public final class TableTraits {
     public static final String KIND_TAG = ForeignTimes.KIND_OPTION;

@@ -179,7 +179,7 @@ public final class CatalogView implements PgRelation {
             return this;
         }
 
-        /** Gives columns the type that they had in release 0.4.0, where PostgreSQL has a related one. */
+        /** Gives columns their type in the dialect {@code sql}, where PostgreSQL has a related one. */
         Definition<T> typed(SqlType type, String names) {
             Stream.of(names.split(" ", -1))
                     .forEach(label -> retyped.put(label, new ColumnDescription(label, type, null, null)));

@@ -53,7 +53,7 @@ public record DeclaredType(String text, boolean isKept, boolean isRequired) {
     }
 
     /**
-     * The text of an array. Older drivers pass over what stands in its parentheses.
+     * The text of an array, with the type of its elements in parentheses.
      *
      * @param isTyped whether writes convert the elements of a list, and not only those of a text
      */

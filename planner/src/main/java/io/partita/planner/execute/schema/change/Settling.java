@@ -116,7 +116,7 @@ record Settling(ChangeContext context) {
         }
     }
 
-    /** A driver of 0.3.0 leaves steps on a table that it is deleting which would drop the only other copy of the rows. */
+    /** A table that is being deleted may have steps that would drop the only other copy of the rows. Release 0.3.0 has left such steps. */
     private boolean mayTakeOver(SqlTable held) {
         return held.description().status() != TableDescription.Status.DELETING && ChangeLease.hasExpired(held, context);
     }
