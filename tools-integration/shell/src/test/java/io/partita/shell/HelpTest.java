@@ -38,7 +38,9 @@ class HelpTest {
                 .hasSizeGreaterThanOrEqualTo(3)
                 .allSatisfy(line -> assertThat(line).startsWith("  " + name));
         assertThat(help.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
-        command.getCommandSpec().options().forEach(option -> assertThat(help).contains(option.longestName()));
+        command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .forEach(option -> assertThat(help).contains(option.longestName()));
     }
 
     @Test

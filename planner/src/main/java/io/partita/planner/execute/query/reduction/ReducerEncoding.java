@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ReducerEncoding implements ReducerProvider {
-    /** Version 2 adds types of timestamps, and in version 3 the functions of JSON take a set for an array. The layout is the same. */
+    /** It rises when the layout changes, or the meaning of a function in it. */
     private static final int VERSION = 3;
 
     private static final int MAX_SLOT = 1 << 16;
@@ -130,7 +130,7 @@ public final class ReducerEncoding implements ReducerProvider {
 
     private static PlanReducer read(ByteReader reader) {
         int version = reader.readByte();
-        if (version < 1 || version > VERSION) {
+        if (version != VERSION) {
             throw reader.corrupt("it has another version");
         }
 

@@ -469,7 +469,6 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
-
     /** The tables that it has locked as a whole. */
     public Set<String> tables() {
         return ofTables.stream().map(Lock::table).collect(Collectors.toSet());

@@ -431,7 +431,6 @@ public final class Transaction implements TableQueue.Waiter {
         return items.size();
     }
 
-
     /** Whether its commit would change an item. */
     public boolean hasWrites() {
         return draft != null || writes(table -> true);
