@@ -178,10 +178,10 @@ class OlderDefinitionsTest {
                 .subList(0, edition == 1 ? 5 : 3)) {
             script.append(Files.readString(FIXTURES.resolve(file)));
         }
-        try (AmazonImitation amazon = new AmazonImitation(table -> true, true)) {
-            assertThat(releasedShell(amazon.url() + "&consistentReads=true&edition=" + edition, script.toString()))
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false)) {
+            assertThat(releasedShell(amazon.url() + "&edition=" + edition, script.toString()))
                     .doesNotContain("ERROR");
-            assertAnswers(amazon.url() + "&consistentReads=true", edition);
+            assertAnswers(amazon.url(), edition);
         }
     }
 

@@ -116,7 +116,11 @@ public final class Snapshots {
         return layouts;
     }
 
-    /** @param scope asked again for each attempt, because partitions may have moved */
+    /**
+     * Opens a snapshot of the present.
+     *
+     * @param scope asked again for each attempt, because partitions may have moved
+     */
     public Snapshot open(Supplier<Scope> scope, Duration maxAge, Duration lease) {
         return open(scope, 0, maxAge, lease, set -> false).snapshot();
     }
