@@ -321,7 +321,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
         TypeFamily own = family(value);
         if (expressions.binding().literals().type(value) != null
                 && (own == null || !own.widest().isTemporal())) {
-            return own == null || (own == type.family() && !type.isUuid()) ? value : literal(written, value, own, type);
+            return own == null || (own == type.family() && !type.isUuid()) ? value : literal(written, value, type);
         }
         return own != type.family() && needsCast(written, isTextOfDocument(value) ? null : own, type)
                 ? Conversions.castOf(value, type.family().widest())
@@ -329,7 +329,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
     }
 
     /** Statements that differ in a literal share their plan as long as that literal stays as it is. */
-    private Scalar literal(Expression written, Scalar value, TypeFamily own, RequiredType type) {
+    private Scalar literal(Expression written, Scalar value, RequiredType type) {
         Literals literals = expressions.binding().literals();
         boolean mayChange = expressions.binding().options().hasOnSqlTables(Meaning.MATCHED_TYPES)
                 || value instanceof Scalar.Constant;

@@ -1,5 +1,5 @@
 /**
- * Reads the text of views in the form in which the releases up to 0.6.0 have stored and dumped it. They had three editions of SQL, and a
+ * Reads views and dumps in the form in which the releases up to 0.6.0 have written them. They had three editions of SQL, and a
  * mark named the edition of a view. New views still get these marks, so that 0.6.0 can read them.
  *
  * <p>Start at {@link io.partita.planner.model.older.ViewMarks}.

@@ -19,7 +19,11 @@ public final class RemovedSettings {
         return CURES.containsKey(name);
     }
 
-    /** @throws QueryException INVALID_VALUE if the setting is gone, with or without the prefix of properties */
+    /**
+     * Checks the name of a setting.
+     *
+     * @throws QueryException INVALID_VALUE if the setting is gone, with or without the prefix of properties
+     */
     public static void refuse(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         String cure =
@@ -29,7 +33,11 @@ public final class RemovedSettings {
         }
     }
 
-    /** @throws QueryException INVALID_VALUE for any edition but the only one */
+    /**
+     * Checks the value of the setting {@code edition}.
+     *
+     * @throws QueryException INVALID_VALUE for any edition but the only one
+     */
     public static void requireEdition(String value) {
         String edition = value.strip();
         if (edition.equals("1") || edition.equals("2")) {
@@ -40,7 +48,11 @@ public final class RemovedSettings {
         }
     }
 
-    /** @param edition the words for it that begin the message */
+    /**
+     * The refusal of edition 1 or 2, with the upgrade step.
+     *
+     * @param edition the words for it that begin the message
+     */
     public static QueryException formerEdition(String edition) {
         return new QueryException(
                 QueryErrorCode.INVALID_VALUE,

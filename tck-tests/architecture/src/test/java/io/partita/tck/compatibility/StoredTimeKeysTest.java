@@ -108,18 +108,22 @@ class StoredTimeKeysTest {
                         .isEqualTo("0");
             }
             answer("INSERT INTO " + table + " (n, at) VALUES (6, '2024-06-06 12:00')");
-            assertThat(answer("SELECT at FROM " + table).split(" "))
+            assertThat(answer("SELECT COUNT(*) FROM " + table + " WHERE HOUR(at AT TIME ZONE 'UTC') = 10"))
+                    .isEqualTo("6");
+            assertThat(answer("SELECT VALUE {'at': at} FROM " + table).split(" "))
                     .hasSize(6)
-                    .allMatch(time -> time.endsWith("T10:00:00.000Z"));
+                    .allMatch(time -> time.endsWith("T10:00:00.000Z\"}"));
         }
     }
 
     @Test
     void noCopyMergesTwoRowsOfOneMoment() throws SQLException {
         open("Europe/Berlin", "TIMESTAMPTZ");
-        assertThat(answer("CREATE TABLE copied AS SELECT * FROM twice")).startsWith("23505");
+        assertThat(answer("CREATE TABLE keyless AS SELECT * FROM twice")).isEqualTo("0");
+        assertThat(answer("SELECT COUNT(*) FROM keyless")).isEqualTo("5");
         assertThat(answer("CREATE TABLE copied AS SELECT * FROM twice WITH NO DATA"))
                 .isEqualTo("0");
+        assertThat(answer("ALTER TABLE copied ADD PRIMARY KEY (k, j, at)")).isEqualTo("0");
         assertThat(answer("INSERT INTO copied SELECT * FROM twice")).startsWith("23505");
         assertThat(answer("ALTER TABLE twice ALTER COLUMN at TYPE TIMESTAMPTZ USING at"))
                 .startsWith("23505");

@@ -72,6 +72,7 @@ public final class DemoCommand implements Callable<Integer> {
     private @Nullable Integer postgresqlPort;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Picocli calls it.
     private EditionOption edition = new EditionOption();
 
     @Option(

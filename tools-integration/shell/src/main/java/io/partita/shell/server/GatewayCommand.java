@@ -95,6 +95,7 @@ public final class GatewayCommand implements Callable<Integer> {
     private Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Picocli calls it.
     private EditionOption edition = new EditionOption();
 
     @Option(names = "--allow-loosening", description = PostgresqlOptions.LOOSENING)

@@ -48,6 +48,7 @@ final class PostgresqlOptions {
     private long unitsPerHour;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Picocli calls it.
     private EditionOption edition = new EditionOption();
 
     private ConnectionSettings settings = ConnectionSettings.DEFAULT;

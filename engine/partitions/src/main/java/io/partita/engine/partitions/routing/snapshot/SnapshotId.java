@@ -30,7 +30,11 @@ public record SnapshotId(long view, List<Integer> replicaSetIds) {
         return new Snapshot(id.toString());
     }
 
-    /** @throws StoreException VALIDATION if no store has made it */
+    /**
+     * Reads the id of a snapshot.
+     *
+     * @throws StoreException VALIDATION if no store has made it
+     */
     public static SnapshotId decode(Snapshot snapshot) {
         String id = snapshot.id().length() > LONGEST ? "" : snapshot.id();
         int end = endOfPart(id, 0);

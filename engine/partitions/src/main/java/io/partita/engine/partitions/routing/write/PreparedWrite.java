@@ -29,7 +29,11 @@ public record PreparedWrite(Table table, WriteRequest request, ItemCommand comma
         return table.partitions().owner(command.storageKey()).replicaSetId();
     }
 
-    /** @throws StoreException VALIDATION if the request breaks a rule of the data model or of the table */
+    /**
+     * Checks a request against its table.
+     *
+     * @throws StoreException VALIDATION if the request breaks a rule of the data model or of the table
+     */
     public static PreparedWrite of(Tables tables, Table table, WriteRequest request) {
         Table current = table;
         if (!fits(table, request)) {
