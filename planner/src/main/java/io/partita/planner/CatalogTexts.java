@@ -26,12 +26,12 @@ public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
     }
 
     @Override
-    public String statement(View view) {
+    public View printed(View view) {
         try {
-            return view.hasDocumentRules() ? ViewDefinitionBinder.statement(view, catalog) : view.statement();
+            return view.hasDocumentRules() ? ViewDefinitionBinder.printed(view, catalog) : view;
         } catch (QueryException unreadable) {
             CallLimit.current().check();
-            return view.statement();
+            return view;
         }
     }
 

@@ -314,11 +314,11 @@ public final class ViewDefinitionBinder {
     }
 
     /**
-     * The statement that creates a view with its meaning. It has the mark of the rules of documents only if they matter.
+     * The view as a statement prints it. It has the mark of the rules of documents only if they matter.
      *
      * @throws QueryException if the view cannot be read any more
      */
-    public static String statement(View view, SqlCatalog catalog) {
+    public static View printed(View view, SqlCatalog catalog) {
         Binding binding = outsideStatements(catalog);
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
         if (!view.hasDocumentRules()
@@ -327,10 +327,9 @@ public final class ViewDefinitionBinder {
                 || (new ViewDefinitionBinder(binding)
                                 .readsSqlTables(binding.views().tables())
                         && !FollowingViews.withoutStars(view, catalog).equals(view.query()))) {
-            return view.statement();
+            return view;
         }
-        return view.rewritten(view.query().substring(RuleText.DOCUMENT_RULES_MARK.length()), view.tables(), null)
-                .statement();
+        return view.rewritten(view.query().substring(RuleText.DOCUMENT_RULES_MARK.length()), view.tables(), null);
     }
 
     /**

@@ -41,7 +41,7 @@ final class DumpedViews {
         }
         String statement;
         try {
-            statement = ViewDefinitionBinder.statement(view, catalog);
+            statement = ViewDefinitionBinder.printed(view, catalog).statement();
         } catch (QueryException broken) {
             if (broken.getCause() instanceof StoreException) {
                 throw broken;

@@ -171,11 +171,13 @@ public final class RemoteSession implements SqlSession {
             Execution execution,
             SessionRequest.Mode mode) {
         PreparedQuery.Source source = query.source();
-        // A server of 0.6.0 does not know the mark of an older dump, but runs such a statement in its edition 2.
+        // A server of 0.6.0 does not know the mark of the rules of documents, but has those rules in its edition 2.
+        boolean hasDocumentRules = source.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
+                || (query.lastPlan() instanceof Plan.CreatingView creating
+                        && creating.view().hasDocumentRules()
+                        && source.text().contains(RuleText.DOCUMENT_RULES_MARK));
         return new SessionRequest.Execute(
-                source.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
-                        ? source.with(source.options().withDocumentRules(true))
-                        : source,
+                hasDocumentRules ? source.with(source.options().withDocumentRules(true)) : source,
                 parameters,
                 isBatch,
                 new SessionRequest.Settings(

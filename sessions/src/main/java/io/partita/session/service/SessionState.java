@@ -168,13 +168,13 @@ final class SessionState {
     }
 
     /**
-     * Refuses a driver of 0.6.0 in edition 1 or 2. Two statements come in those editions from any connection: a definition of an older dump,
+     * Refuses a driver of 0.6.0 in edition 1 or 2. Two statements come in those editions from any connection: a definition with the rules of documents,
      * and the LOCK TABLE by which such a driver waits for a table.
      */
     private PreparedQuery.Source granted(PreparedQuery.Source asked) {
         if (!asked.options().hasDocumentRules()) {
             return asked.with(granted(asked.options()));
-        } else if (!asked.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
+        } else if (!asked.text().contains(RuleText.DOCUMENT_RULES_MARK)
                 && !asked.text().matches("LOCK TABLE \"[^\"]*\" IN ROW SHARE MODE")) {
             throw RemovedSettings.formerEdition("the edition 1 or 2 of this connection");
         }

@@ -2,6 +2,7 @@ package io.partita.shell;
 
 import static io.partita.shell.Clients.answer;
 import static io.partita.shell.Clients.releasedShell;
+import static io.partita.shell.Clients.run;
 import static io.partita.shell.Clients.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +102,7 @@ class OlderDefinitionsTest {
         }
         StringBuilder ofViews = new StringBuilder();
         for (String view : views) {
-            ofViews.append(shown(url, "VIEW " + view)).append(";\n");
+            ofViews.append(shown(url + "?dialect=" + dialect, "VIEW " + view)).append(";\n");
         }
         assertThat(definitions.toString() + ofViews)
                 .doesNotContainIgnoringCase(dialect.equals("sql") ? "edition" : "edition ");
@@ -109,7 +110,10 @@ class OlderDefinitionsTest {
         succeed("sql", url, "-e", "DROP TABLE " + String.join(", ", tables) + " CASCADE; DROP VIEW united");
         succeed("sql", url + "?dialect=" + dialect, "-e", definitions);
         succeed("sql", url, "-f", FIXTURES.resolve("rows.sql"));
-        succeed("sql", url, "-e", ofViews + (edition < 3 ? "UPDATE fees SET colour = 'red' WHERE id = 1" : ""));
+        succeed("sql", url + "?dialect=" + dialect, "-e", ofViews);
+        run(
+                url,
+                edition < 3 ? "UPDATE fees SET colour = 'red' WHERE id = 1" : "UPDATE fees SET zip = zip WHERE id = 1");
         assertAnswers(url, edition);
     }
 
@@ -139,6 +143,21 @@ class OlderDefinitionsTest {
                 .isEqualTo("1");
         assertThat(answer(url, "EXPLAIN SELECT id FROM fees WHERE LOWER(zip) = '4711'"))
                 .contains("by_lower");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n * n", "ABS(n * n)", "(SELECT MAX(n * n) FROM big)", "n * n + 0", "-(-n * n)"})
+    void anOlderViewGivesItsExactNumbersATypeThatHoldsThem(String square) throws SQLException {
+        run(memory, "CREATE TABLE big (id INT PRIMARY KEY, n INT); INSERT INTO big VALUES (1, 100000)");
+        run(
+                memory,
+                "CREATE VIEW squares AS /* document rules */ SELECT " + square
+                        + " AS square FROM big WHERE id + 1 = 2");
+        assertThat(
+                        answer(
+                                memory,
+                                "SELECT square + 1 FROM squares; CREATE TABLE kept AS SELECT * FROM squares; SELECT * FROM kept"))
+                .isEqualTo("10000000001 10000000000");
     }
 
     @Test
@@ -197,6 +216,11 @@ class OlderDefinitionsTest {
                                 .url() + "?execution=server";
                 succeed("sql", url, "-f", dump("0.6.0", 1));
                 assertAnswers(url, 1);
+                assertThat(
+                                answer(
+                                        url,
+                                        "CREATE VIEW marked AS /* document rules */ SELECT marks[1] AS mark FROM fees WHERE id = 1; SELECT mark FROM marked"))
+                        .isEqualTo("20");
             }
         }
     }

@@ -9,6 +9,7 @@ import io.partita.planner.model.dialect.FloatOperator;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
@@ -48,7 +49,14 @@ public record TypedNumbers(ExpressionBinder expressions) {
         }
         Scalar typed =
                 expressions.types().areOfSqlTables(call.operands()) && isCommon(call, name) ? typed(call, name) : call;
-        return !typed.equals(call) && expressions.binding().hasOnSqlTables(Meaning.TYPED_NUMBERS) ? typed : call;
+        if (typed.equals(call) || expressions.binding().hasOnSqlTables(Meaning.TYPED_NUMBERS)) {
+            return typed;
+        }
+        // An older view computes exactly, so its reader must not take the result for an integer or a floating-point
+        // number.
+        return expressions.binding().views().isEmpty()
+                ? call
+                : new Scalar.Call(new IdleCast(SqlType.NUMBER, ValueForm.NONE), List.of(call));
     }
 
     /** Whether H2 and DuckDB compute it as PostgreSQL does. They differ in the quotients and functions of exact numbers. */

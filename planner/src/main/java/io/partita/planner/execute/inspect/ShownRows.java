@@ -83,7 +83,7 @@ public final class ShownRows {
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);
             case VIEWS -> shown.views(argument);
-            case CREATE_VIEW -> shown.view(required(argument), texts);
+            case CREATE_VIEW -> shown.view(required(argument), texts, dialect);
             case COLUMNS ->
                 shown.columns(catalog.samples()
                         .describe(catalog.fresh(catalog.table(required(argument))))
@@ -340,12 +340,12 @@ public final class ShownRows {
                 List.of(text("sequence_name"), number("start_value"), number("increment"), number("taken")), rows);
     }
 
-    private RowCursor view(String name, StoredTexts texts) {
+    private RowCursor view(String name, StoredTexts texts, SessionOptions.Dialect dialect) {
         View view = catalog.views().get(name);
         if (view == null || !catalog.shows(view)) {
             throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name + "\"");
         }
-        add(name, texts.statement(view));
+        add(name, texts.printed(view).statement(dialect));
         return new ListedRows(List.of(text("view_name"), text("statement")), rows);
     }
 

@@ -15,8 +15,8 @@ public interface StoredTexts {
     /** Whether the query of a view uses a column of a table. A star does not count, because it follows the table. */
     boolean uses(View view, Plan.ChangingTable change, String column);
 
-    /** The statement that creates a view with its meaning, also if the view cannot be read any more. */
-    String statement(View view);
+    /** The view with only the marks that its statement needs, or as it is if it cannot be read any more. */
+    View printed(View view);
 
     /** Spells the stored expressions of a table for a statement in a dialect. */
     RuleSpelling spelling(SqlTable table, SessionOptions.Dialect dialect);

@@ -61,7 +61,9 @@ public record View(
     public static SessionOptions.Dialect dialectAt(String statement, int offset, SessionOptions.Dialect session) {
         return statement.startsWith(RuleText.POSTGRESQL_MARK, offset - RuleText.POSTGRESQL_MARK.length())
                 ? SessionOptions.Dialect.POSTGRESQL
-                : session;
+                : statement.startsWith(RuleText.SQL_MARK, offset - RuleText.SQL_MARK.length())
+                        ? SessionOptions.Dialect.SQL
+                        : session;
     }
 
     /** The dialect in which its query was written, and is read by every session. */
@@ -92,12 +94,22 @@ public record View(
 
     /** The CREATE VIEW statement, without a semicolon. */
     public String statement() {
+        return statement(SessionOptions.Dialect.SQL);
+    }
+
+    /** The same for a session in a dialect. */
+    public String statement(SessionOptions.Dialect session) {
+        int marks = hasDocumentRules() ? RuleText.DOCUMENT_RULES_MARK.length() : 0;
+        String text = session == SessionOptions.Dialect.POSTGRESQL && dialect() != session
+                ? query.substring(0, marks) + RuleText.SQL_MARK + query.substring(marks)
+                : query;
         String names = columns.isEmpty()
                 ? ""
                 : columns.stream()
-                        .map(column -> RuleText.ofName(column, dialect()))
+                        .map(column -> RuleText.ofName(
+                                column, session == SessionOptions.Dialect.POSTGRESQL ? session : dialect()))
                         .collect(Collectors.joining(", ", " (", ")"));
-        return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + query;
+        return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + text;
     }
 
     /** The view as it is first stored. */

@@ -45,6 +45,9 @@ public final class RuleText {
     /** Stands before the query of a view, or the type of an array, that has the meaning of the dialect {@code postgresql}. */
     public static final String POSTGRESQL_MARK = "/* postgresql */ ";
 
+    /** Stands before the query of a view of the dialect {@code sql}, in a statement of the dialect {@code postgresql}. */
+    public static final String SQL_MARK = "/* sql */ ";
+
     /** Stands before the query of a view, the type of an array, or a definition of an older dump, that has the rules of documents. */
     public static final String DOCUMENT_RULES_MARK = "/* document rules */ ";
 

@@ -3,6 +3,7 @@ package io.partita.planner.model.older;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.stream.Stream;
 
 /**
  * Translates between the query of a view and its forms with the mark of an edition. Edition 3 is today's meaning, and edition 2 has the rules
@@ -62,9 +63,11 @@ public final class ViewMarks {
      * @throws QueryException INVALID_DEFINITION for a view of an older dump that has not been rewritten
      */
     public static boolean hasDocumentRulesAt(String statement, int offset) {
-        int end = endsAt(statement, offset, RuleText.POSTGRESQL_MARK)
-                ? offset - RuleText.POSTGRESQL_MARK.length()
-                : offset;
+        int end = offset
+                - Stream.of(RuleText.POSTGRESQL_MARK, RuleText.SQL_MARK)
+                        .filter(mark -> endsAt(statement, offset, mark))
+                        .mapToInt(String::length)
+                        .sum();
         if (endsAt(statement, end, FIRST)) {
             throw new QueryException(
                     QueryErrorCode.INVALID_DEFINITION,
