@@ -19,9 +19,9 @@ import io.partita.planner.bind.definition.TemporaryOption;
 import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.older.OlderStatements;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Meaning;
@@ -67,7 +67,7 @@ final class Compilation {
 
     /** The shell puts the mark before each definition of an older dump. No other statement can ask for those rules. */
     private boolean hasDocumentRules(Statement written) {
-        return text.startsWith(RuleText.DOCUMENT_RULES_MARK)
+        return OlderStatements.isMarked(text)
                 && (written instanceof Statement.CreateTable
                         || written instanceof Statement.AlterTable
                         || written instanceof Statement.CreateIndex

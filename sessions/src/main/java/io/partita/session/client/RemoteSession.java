@@ -12,6 +12,7 @@ import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.older.OlderStatements;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -172,7 +173,7 @@ public final class RemoteSession implements SqlSession {
             SessionRequest.Mode mode) {
         PreparedQuery.Source source = query.source();
         // A server of 0.6.0 does not know the mark of the rules of documents, but has those rules in its edition 2.
-        boolean hasDocumentRules = source.text().startsWith(RuleText.DOCUMENT_RULES_MARK)
+        boolean hasDocumentRules = OlderStatements.isMarked(source.text())
                 || (query.lastPlan() instanceof Plan.CreatingView creating
                         && creating.view().hasDocumentRules()
                         && source.text().contains(RuleText.DOCUMENT_RULES_MARK));

@@ -221,6 +221,12 @@ class OlderDefinitionsTest {
                                         url,
                                         "CREATE VIEW marked AS /* document rules */ SELECT marks[1] AS mark FROM fees WHERE id = 1; SELECT mark FROM marked"))
                         .isEqualTo("20");
+                assertThat(
+                                answer(
+                                        url,
+                                        "/* document rules */ DELETE FROM fees WHERE id = 1 AND marks[1] = 20; SELECT id FROM fees WHERE id = 1"))
+                        .as("before a write, the mark is only a comment")
+                        .isEqualTo("1");
             }
         }
     }

@@ -24,9 +24,9 @@ public record RuleSpellings(SqlCatalog catalog, SessionOptions.Dialect dialect) 
         return of(() -> new DomainSketch(domain, binding("")).table());
     }
 
-    private RuleSpelling of(Supplier<TableSketch> sketchs) {
+    private RuleSpelling of(Supplier<TableSketch> sketches) {
         return new RuleSpelling(text -> written(text, false, null), text -> {
-            TableSketch sketch = sketchs.get();
+            TableSketch sketch = sketches.get();
             return written(text, !sketch.isSqlTable(), sketch.scope());
         });
     }

@@ -3,6 +3,7 @@ package io.partita.planner.model.older;
 import io.partita.parser.script.ScriptReader;
 import io.partita.planner.model.constraint.RuleText;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -28,8 +29,19 @@ public final class OlderStatements {
         } else if (beginning.startsWith("CREATE VIEW ")) {
             return Optional.of(RuleText.DOCUMENT_RULES_MARK + view(statement));
         }
-        boolean defines = beginning.startsWith("CREATE ") || beginning.startsWith("ALTER ");
-        return Optional.of(defines ? RuleText.DOCUMENT_RULES_MARK + statement : statement);
+        return Optional.of(defines(statement) ? RuleText.DOCUMENT_RULES_MARK + statement : statement);
+    }
+
+    /** Whether a statement is a translated definition. Before any other statement, the mark is only a comment. */
+    public static boolean isMarked(String statement) {
+        return statement.startsWith(RuleText.DOCUMENT_RULES_MARK) && defines(statement);
+    }
+
+    private static boolean defines(String statement) {
+        return ScriptReader.tokens(statement)
+                .limit(1)
+                .map(ScriptReader.Piece::text)
+                .anyMatch(Set.of("CREATE", "ALTER")::contains);
     }
 
     /** The names before the query are in quotes if they are reserved, so the first AS is the one before the query. */

@@ -412,7 +412,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         if (obstacle == null) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
-                    "LOCK TABLE needs Partita's engine ; let each writer call pg_advisory_xact_lock instead");
+                    "LOCK TABLE needs Partita's engine; let each writer call pg_advisory_xact_lock instead");
         } else if (obstacle == Obstacle.FULL) {
             throw new QueryException(
                     QueryErrorCode.LOCK_NOT_AVAILABLE, "the engine has no room for more locks; try again later");
