@@ -281,6 +281,10 @@ public enum ConnectionProperty {
             "",
             Allowed.ANY_TEXT,
             "Where to find the service of a region instead of where Amazon has it, for instance https://host:8443."),
+    STREAMS_ENDPOINT(
+            "streamsEndpoint", "", Allowed.ANY_TEXT, "Where to find the streams, if endpoint does not serve them."),
+    SEARCH_ENDPOINT(
+            "searchEndpoint", "", Allowed.ANY_TEXT, "Where to send vector searches, if endpoint does not serve them."),
     TLS("tls", "false", "false|true", "Whether an endpoint that is named by host and port is spoken to over TLS."),
     TRUST_STORE(
             "trustStore",
