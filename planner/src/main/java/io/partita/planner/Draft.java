@@ -112,7 +112,7 @@ public final class Draft implements AutoCloseable {
     public static boolean suitsTruncation(QueryEngine shared, Plan plan, Execution execution) {
         if (!(plan instanceof Plan.TruncatingTable truncating)
                 || !execution.options().allowsDrafts(shared.catalog().capabilities())
-                || !execution.options().keepsStatementsWhole(shared.catalog().capabilities())
+                || !execution.options().transactions().areStatementsAtomic()
                 || !execution.lockedTables().isEmpty()) {
             return false;
         }

@@ -436,12 +436,21 @@ public final class PreparedQuery {
             Execution execution,
             PlanExecutor executor) {
         DefinitionCheck check = watchDefinitions(execution);
+        showText(execution);
         try {
             return checked(statement, List.of(parameters), execution, executor)
                     .execute(statement.plan(), arguments, execution);
         } finally {
             check.keepPlan();
         }
+    }
+
+    private void showText(Execution execution) {
+        execution.setWriteText(
+                compiled.plan() instanceof Plan.Writing writing
+                                && writing.write().returned() == null
+                        ? text
+                        : null);
     }
 
     /** A definition holds the tables that it changes, and so needs the check only for the query that fills a new table. */
@@ -576,6 +585,7 @@ public final class PreparedQuery {
             }
         }
         watchDefinitions(execution);
+        showText(execution);
         PlanExecutor checked;
         try {
             checked = checked(statement, parameters, execution, executor);

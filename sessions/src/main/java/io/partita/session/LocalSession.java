@@ -82,8 +82,8 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
     }
 
     /** Whether a statement is never written in parts, so that it has written nothing if it proves too large. */
-    private boolean isWhole(Plan plan, Execution execution) {
-        return execution.options().keepsStatementsWhole(engine.catalog().capabilities())
+    private static boolean isWhole(Plan plan, Execution execution) {
+        return execution.options().transactions().areStatementsAtomic()
                 || (plan instanceof Plan.Writing writing && WriteExecutor.writesOneItem(writing.write()))
                 || (plan instanceof Plan.Staged staged
                         && staged.stages().stream().anyMatch(stage -> stage.plan() instanceof Plan.Writing));

@@ -110,7 +110,7 @@ public final class CopyLoad {
                 + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
             boolean isWhole = execution.options().allowsDrafts(insert.capabilities())
-                    && execution.options().keepsStatementsWhole(insert.capabilities());
+                    && execution.options().transactions().areStatementsAtomic();
             if (read(data, insert, isWhole ? Transaction.mostRows(memory) + 1 : Long.MAX_VALUE, rows::add)) {
                 Writing all = () -> insertWhileReading(insert, rows, data, step);
                 if (target.isInTransaction()) {

@@ -36,8 +36,8 @@ public enum ConnectionProperty {
             "unknownNames",
             "auto",
             "auto|warn|error",
-            "What happens to a name that no column and no item has: auto refuses writes where it is likely a mistake,"
-                    + " warn never refuses, error always does."),
+            "What happens to a name that no column and no item has: auto refuses it where it would do damage or is likely a mistake,"
+                    + " error always does."),
     SCAN_POLICY(
             "scanPolicy",
             "reject",
@@ -104,10 +104,10 @@ public enum ConnectionProperty {
             "Whether queries leave out rows whose time to live is over, although the store has not deleted them yet."),
     ATOMIC_STATEMENTS(
             "atomicStatements",
-            "auto",
-            "auto|true|false|always",
-            "Whether a statement that writes several rows with autocommit is one transaction; auto says yes on"
-                    + " Partita's engine, and no where transactions cost double; always refuses a statement that is too large for one."),
+            "always",
+            "always|true|false",
+            "Whether a statement that writes several rows with autocommit is one transaction, or fails before its first write; true means always,"
+                    + " and false writes row by row."),
     LIMITS(
             "limits",
             "store",
@@ -447,8 +447,9 @@ public enum ConnectionProperty {
         }
         String stripped = value.strip().toLowerCase(Locale.ROOT);
         if (choices.equals(Allowed.ANY_NUMBER) ? isInRange(stripped) : choices().contains(stripped)) {
-            return stripped;
+            return this == ATOMIC_STATEMENTS && stripped.equals("true") ? "always" : stripped;
         }
+        refuse(() -> RemovedSettings.refuseValue(propertyName + "=" + stripped));
         throw SqlErrors.of(
                 SqlState.INVALID_VALUE,
                 "'" + value + "' is no value of the connection property " + propertyName + "; use "

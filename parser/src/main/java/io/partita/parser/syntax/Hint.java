@@ -15,6 +15,6 @@ public record Hint(String name, List<String> arguments, Position position) imple
 
     /** Whether it says how a whole write runs, and not how a table is read. */
     public boolean isBulk() {
-        return name.equals("DRY_RUN") || name.equals("RATE") || name.equals("JOB");
+        return name.equals("DRY_RUN") || name.equals("RATE") || name.equals("JOB") || name.equals("IN_PARTS");
     }
 }

@@ -71,7 +71,6 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TableQueue;
-import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -303,7 +302,7 @@ public final class PlanExecutor {
                     QueryErrorCode.TRANSACTION_REFUSED,
                     isDryRun
                             ? "a dry run would not see the writes of this transaction; commit them first"
-                            : "RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
+                            : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
         }
         PlanExecutor alone = new PlanExecutor(this, transactions.store(), null);
         return new BulkRun(new BulkTarget(
@@ -552,22 +551,43 @@ public final class PlanExecutor {
         if (transaction != null) {
             return false;
         }
-        TransactionOptions options = execution.options().transactions();
-        return WriteExecutor.writesOneItem(write)
-                ? write.computesReturned()
-                        && store.capabilities().transactions()
-                        && options.atomicStatements() != TransactionOptions.AtomicStatements.FALSE
-                : options.areStatementsAtomic(store.capabilities());
+        return execution.options().transactions().areStatementsAtomic()
+                && (!WriteExecutor.writesOneItem(write)
+                        || (write.computesReturned() && store.capabilities().transactions()));
     }
 
     /** @param ending finishes the check of the constraints in a transaction, at once or later */
     Outcome write(Plan.Writing plan, Arguments arguments, Execution execution, Consumer<StatementRules.Step> ending) {
         beginWrite(plan.write(), execution);
-        Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         Outcome outcome;
+        try {
+            outcome = writeWhole(plan, arguments, execution, ending);
+        } catch (QueryException failure) {
+            if (!AtomicStatement.isTooLarge(failure) || !isLoad(plan.write(), execution)) {
+                throw failure;
+            }
+            outcome = forEachRow(plan.write(), execution).writeItems(plan, arguments, execution);
+        }
+        noteIfCommitted(plan);
+        return outcome;
+    }
+
+    /** Whether a write is an INSERT of a dump. Like a COPY, it goes on row by row where neither a transaction nor a draft takes it. */
+    private boolean isLoad(WritePlan write, Execution execution) {
+        return transaction == null
+                && execution.options().transactions().areStatementsAtomic()
+                && !execution.options().allowsDrafts(store.capabilities())
+                && write instanceof WritePlan.Put put
+                && put.columns() == null
+                && put.items().size() > 1;
+    }
+
+    private Outcome writeWhole(
+            Plan.Writing plan, Arguments arguments, Execution execution, Consumer<StatementRules.Step> ending) {
+        Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         if (ConstrainedWrites.areNeeded(plan.write())) {
             ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
-            outcome = transaction == null
+            return transaction == null
                     ? constrained.alone(
                             execution.isInDraft()
                                     ? store
@@ -575,12 +595,9 @@ public final class PlanExecutor {
                             statement)
                     : constrained.inTransaction(transaction, store, statement, ending);
         } else if (needsTransaction(plan.write(), execution)) {
-            outcome = atomic(execution).execute(plan.write(), null, statement);
-        } else {
-            outcome = direct(execution).writeItems(plan, arguments, execution);
+            return atomic(execution).execute(plan.write(), null, statement);
         }
-        noteIfCommitted(plan);
-        return outcome;
+        return direct(execution).writeItems(plan, arguments, execution);
     }
 
     /** A sample or size from before the commit lacks its writes. */

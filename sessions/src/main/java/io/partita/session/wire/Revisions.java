@@ -13,10 +13,12 @@ import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SessionOptions.UnknownNames;
 import io.partita.planner.model.session.SettingCall;
 import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.TransactionOptions.AtomicStatements;
 import io.partita.planner.model.session.WorkLimits;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
@@ -44,9 +46,9 @@ final class Revisions {
                 """)
             .with(SessionOptions.Dialect.class, "SQL PARTIQL POSTGRESQL")
             .with(SessionOptions.ScanPolicy.class, "REJECT WARN ALLOW AUTO")
-            .with(SessionOptions.UnknownNames.class, "AUTO WARN ERROR")
+            .with(SentNames.class, "AUTO WARN ERROR")
             .with(TransactionOptions.class, "hasAmazonLimits atomicStatements lockTimeout snapshotAge locksWrites")
-            .with(TransactionOptions.AtomicStatements.class, "AUTO TRUE ALWAYS FALSE")
+            .with(SentAtomicity.class, "AUTO TRUE ALWAYS FALSE")
             .with(ThrottleOptions.class, "ofSingle ofMany")
             .with(WorkLimits.class, "maxSpillBytes maxRecursionDepth isCostFixed maxWriteBytes maxWriteUnits")
             .with(SessionRequest.Discard.class, "")
@@ -125,6 +127,22 @@ final class Revisions {
             .with(Payload.Outline.class, "catalog")
             .with(BrokenConstraint.class, "name table parts duplicate detail")
             .with(DatabaseHome.class, "leader position homes")
+            .converting(
+                    SessionOptions.class,
+                    "unknownNames",
+                    new Layout.Form(
+                            "unknownNames",
+                            SentNames.class,
+                            own -> own == UnknownNames.ERROR ? SentNames.ERROR : SentNames.AUTO,
+                            sent -> sent == SentNames.ERROR ? UnknownNames.ERROR : UnknownNames.AUTO))
+            .converting(
+                    TransactionOptions.class,
+                    "atomicStatements",
+                    new Layout.Form(
+                            "atomicStatements",
+                            SentAtomicity.class,
+                            own -> own == AtomicStatements.FALSE ? SentAtomicity.FALSE : SentAtomicity.ALWAYS,
+                            sent -> sent == SentAtomicity.FALSE ? AtomicStatements.FALSE : AtomicStatements.ALWAYS))
             // The editions before 3 are those with the rules of documents.
             .converting(
                     SessionOptions.class,
@@ -142,6 +160,21 @@ final class Revisions {
                             String.class,
                             query -> ViewMarks.marked((String) query),
                             marked -> ViewMarks.query((String) marked)));
+
+    /** The values of unknownNames in messages. WARN comes from a driver of 0.6.0, and means AUTO. */
+    enum SentNames {
+        AUTO,
+        WARN,
+        ERROR
+    }
+
+    /** The values of atomicStatements in messages. AUTO and TRUE come from a driver of 0.6.0, and mean ALWAYS. */
+    enum SentAtomicity {
+        AUTO,
+        TRUE,
+        ALWAYS,
+        FALSE
+    }
 
     private Revisions() {}
 }

@@ -138,7 +138,7 @@ public final class HintBinder {
             case "STORED" ->
                 throw BindingRefusals.invalid(
                         "the hint STORED is only for INSERT in SQL; leave it out", hint.position());
-            case "DRY_RUN", "RATE", "JOB" ->
+            case "DRY_RUN", "IN_PARTS", "RATE", "JOB" ->
                 throw BindingRefusals.invalid(
                         "the hint " + hint.name()
                                 + " stands directly after the INSERT, UPDATE, DELETE or MERGE of a whole statement in SQL",
@@ -146,7 +146,7 @@ public final class HintBinder {
             default ->
                 throw BindingRefusals.invalid(
                         "there is no hint " + hint.name()
-                                + "; there are SCAN, SEGMENTS, SEGMENT, CONSISTENT, INDEX, NO_INDEX and BUDGET, and for a write DRY_RUN, RATE and JOB",
+                                + "; there are SCAN, SEGMENTS, SEGMENT, CONSISTENT, INDEX, NO_INDEX and BUDGET, and for a write DRY_RUN, IN_PARTS, RATE and JOB",
                         hint.position());
         }
     }

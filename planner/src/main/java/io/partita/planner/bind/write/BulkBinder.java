@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The hints DRY_RUN, RATE and JOB, and the statements on jobs. */
+/** The hints DRY_RUN, IN_PARTS, RATE and JOB, and the statements on jobs. */
 public final class BulkBinder {
 
     private static final Pattern JOB_NAME = Pattern.compile("\\w{1,100}");
@@ -41,9 +41,9 @@ public final class BulkBinder {
                 case "JOB" -> job = jobName(String.join(" ", hint.arguments()), hint.position());
                 default -> {
                     if (!hint.arguments().isEmpty()) {
-                        throw BindingRefusals.invalid("hint DRY_RUN takes no argument", hint.position());
+                        throw BindingRefusals.invalid("hint " + hint.name() + " takes no argument", hint.position());
                     }
-                    isDryRun = true;
+                    isDryRun |= hint.name().equals("DRY_RUN");
                 }
             }
         }
@@ -63,7 +63,7 @@ public final class BulkBinder {
         return new BoundStatement.Inserting(binder.apply(plain), plan -> {
             if (!(plan instanceof Plan.Writing writing) || writing.write().returned() != null) {
                 throw BindingRefusals.invalid(
-                        "DRY_RUN, RATE and JOB take one write: leave out RETURNING, and a WITH that writes, locks or serves several clauses",
+                        "DRY_RUN, IN_PARTS, RATE and JOB take one write: leave out RETURNING, and a WITH that writes, locks or serves several clauses",
                         statement.position());
             }
             return new Plan.BulkWriting(

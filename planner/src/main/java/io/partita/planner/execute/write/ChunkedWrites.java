@@ -5,7 +5,6 @@ import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.planner.execute.access.TrialStore;
-import io.partita.planner.execute.access.UndoingStore;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.memory.PackedItem;
@@ -16,7 +15,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * undoes failures, what was written before one stays.
  */
 final class ChunkedWrites implements AutoCloseable {
-    /** From how many items on a warning says that they were written one by one. */
-    private static final int WORTH_A_WARNING = 1_000;
 
     /** The part of a statement's memory that the bytes of waiting rows may have. Their objects take several times as much. */
     private static final int WAITING_SHARE = 4;
@@ -154,15 +150,7 @@ final class ChunkedWrites implements AutoCloseable {
     /** Sends what is left. */
     Written finish() {
         send();
-        if (written >= WORTH_A_WARNING
-                && !context.execution().isInDraft()
-                && !(context.store() instanceof UndoingStore)) {
-            context.execution()
-                    .warn(new Warning(
-                            Warning.NOT_ATOMIC,
-                            written + " items were " + verb + ", each by itself: others may have seen some of them "
-                                    + verb + " and others not yet"));
-        }
+
         return new Written(written, images);
     }
 

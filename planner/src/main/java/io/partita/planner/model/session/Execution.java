@@ -60,6 +60,7 @@ public final class Execution extends CallLimit {
     private boolean isInDraft;
     private TransactionOptions.@Nullable AtomicStatements sessionAtomicity;
     private long loadRows;
+    private @Nullable String writeText;
     private IntSupplier fittingRows = () -> 0;
     private Set<String> lockedTables = Set.of();
     private @Nullable WritePace writePace;
@@ -162,6 +163,15 @@ public final class Execution extends CallLimit {
     /** How many rows a COPY writes in all its batches, which it rolls back if one row fails; 0 for other statements. */
     public long loadRows() {
         return loadRows;
+    }
+
+    /** The text of the statement if it is a write that could take the hints of bulk changes; else null. */
+    public @Nullable String writeText() {
+        return writeText;
+    }
+
+    public void setWriteText(@Nullable String text) {
+        writeText = text;
     }
 
     public void setLoadRows(long rows) {
@@ -603,7 +613,7 @@ public final class Execution extends CallLimit {
         public static final String SCAN = "01P01";
         /** An attribute that the columns of {@code SELECT *} do not show. */
         public static final String HIDDEN_ATTRIBUTE = "01P02";
-        /** A statement that wrote many items one by one. */
+        /** A load that arrives in parts, or work that is left after a statement has had its effect. */
         public static final String NOT_ATOMIC = "01P03";
         /** A part of a transaction that no rollback undoes. */
         public static final String COMMITTED_FIRST = "01P05";

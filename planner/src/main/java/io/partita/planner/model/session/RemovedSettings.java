@@ -13,6 +13,12 @@ public final class RemovedSettings {
     private static final Map<String, String> CURES =
             Map.of("manner", "the setting manner is gone; give its value to the property dialect");
 
+    private static final Map<String, String> CURES_OF_VALUES = Map.of(
+            "atomicStatements=auto",
+            "a statement that failed could keep some of its rows; remove the setting, and give a large write at Amazon the hint JOB(name) or IN_PARTS",
+            "unknownNames=warn",
+            "a misspelt name could change every row; remove the setting, and declare a new attribute with ALTER TABLE … ADD COLUMN");
+
     private RemovedSettings() {}
 
     public static boolean has(String name) {
@@ -30,6 +36,18 @@ public final class RemovedSettings {
                 CURES.get(lower.startsWith(Setting.PROPERTY) ? lower.substring(Setting.PROPERTY.length()) : lower);
         if (cure != null) {
             throw new QueryException(QueryErrorCode.INVALID_VALUE, cure);
+        }
+    }
+
+    /**
+     * Checks a property with its value, as in {@code name=value}.
+     *
+     * @throws QueryException INVALID_VALUE if the value is gone
+     */
+    public static void refuseValue(String assignment) {
+        String cure = CURES_OF_VALUES.get(assignment);
+        if (cure != null) {
+            throw new QueryException(QueryErrorCode.INVALID_VALUE, assignment + " is gone, because " + cure);
         }
     }
 

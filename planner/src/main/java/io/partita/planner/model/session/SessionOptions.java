@@ -133,13 +133,6 @@ public record SessionOptions(
         return dialect.isSql() && store.hasGate() && !transactions.hasAmazonLimits();
     }
 
-    /** Whether a statement that is too large for one commit must not be written in parts. */
-    public boolean keepsStatementsWhole(Capabilities store) {
-        return transactions.atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS
-                || (transactions.atomicStatements() != TransactionOptions.AtomicStatements.FALSE
-                        && allowsDrafts(store));
-    }
-
     public SessionOptions withDialect(Dialect value) {
         return with(copy -> copy.dialect = value);
     }

@@ -20,15 +20,11 @@ public record TransactionOptions(
         Duration snapshotAge,
         boolean locksWrites) {
     public static final TransactionOptions DEFAULT =
-            new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30), Duration.ofHours(1));
+            new TransactionOptions(false, AtomicStatements.ALWAYS, Duration.ofSeconds(30), Duration.ofHours(1));
 
     /** Whether a statement that writes several rows with autocommit is one transaction. */
     public enum AtomicStatements {
-        /** On Partita's engine. A statement that cannot commit there is written row by row, with a warning. */
-        AUTO,
-        /** On every store, up to the limits of a transaction. */
-        TRUE,
-        /** On every store. A statement that cannot be one transaction fails. */
+        /** On every store. A statement that cannot be one transaction fails before its first write. */
         ALWAYS,
         FALSE
     }
@@ -48,11 +44,8 @@ public record TransactionOptions(
         return hasAmazonLimits ? TransactionLimit.AMAZON : store.transactionLimit();
     }
 
-    /** Whether the statements of the session are atomic on a store. */
-    public boolean areStatementsAtomic(Capabilities store) {
-        return atomicStatements == AtomicStatements.AUTO
-                ? !limit(store).equals(TransactionLimit.AMAZON)
-                : atomicStatements != AtomicStatements.FALSE;
+    public boolean areStatementsAtomic() {
+        return atomicStatements == AtomicStatements.ALWAYS;
     }
 
     /** Whether the reads of the session can use snapshots on a store. */

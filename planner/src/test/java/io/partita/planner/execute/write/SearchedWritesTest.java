@@ -148,11 +148,11 @@ final class SearchedWritesTest {
     }
 
     @Test
-    void manyItemsAreWrittenWithAWarning() {
+    void manyItemsAreWrittenRowByRowOnRequest() {
         put(2_100);
         Execution execution = Execution.of(OPTIONS);
         assertThat(count("UPDATE items SET x = 1 WHERE n < 2000", execution)).isEqualTo(2_000);
-        assertThat(execution.warnings()).extracting(Warning::sqlState).contains(Warning.NOT_ATOMIC);
+        assertThat(execution.warnings()).extracting(Warning::sqlState).doesNotContain(Warning.NOT_ATOMIC);
         assertThat(count("DELETE FROM items")).isEqualTo(2_100);
         assertThat(bench.store().describeTable("items").size().items()).isZero();
     }

@@ -29,7 +29,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,12 +102,7 @@ public final class ConstrainedWrites implements StatementRules {
         return Watched.concerns(plan);
     }
 
-    @Override
-    public <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement) {
-        return inTransaction(transaction, store, statement, Step::finish);
-    }
-
-    /** The same for a part of a statement, whose caller decides when the constraints are checked. */
+    /** Executes the statement in an open transaction, which takes it back if it fails. The caller decides when the constraints are checked. */
     public <T> T inTransaction(
             Transaction transaction, ItemStore store, Function<ItemStore, T> statement, Consumer<Step> ending) {
         Step step = begin(transaction);
@@ -117,7 +111,7 @@ public final class ConstrainedWrites implements StatementRules {
         return result;
     }
 
-    /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
+    /** Executes the statement with autocommit. It is atomic unless the session says no. */
     public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
         if (WriteExecutor.writesOneItem(plan)) {
             T result =
@@ -130,9 +124,9 @@ public final class ConstrainedWrites implements StatementRules {
             // With a conflict target, each row has to see the actions of the rows before it.
             return withLateActions(store, statement);
         }
-        return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
-                ? statement.apply(forEachRow(null, store))
-                : atomic.execute(plan, this, statement);
+        return execution.options().transactions().areStatementsAtomic()
+                ? atomic.execute(plan, this, statement)
+                : statement.apply(forEachRow(null, store));
     }
 
     private <T> T withLateActions(ItemStore store, Function<ItemStore, T> statement) {
@@ -162,23 +156,18 @@ public final class ConstrainedWrites implements StatementRules {
                 () -> atomic.executeInTransaction((part, store) -> following.apply(enforcement(part))));
     }
 
-    /** Only a transaction can undo a failure of RETURNING. It reads the row's key first, which a user who may insert need not be allowed. */
+    /** Only a transaction can undo a failure of RETURNING. It reads the row's key first, which other inserts save. */
     private <T> T insertOne(ItemStore store, Function<ItemStore, T> statement) {
-        if (plan.computesReturned()) {
-            try {
-                return atomic.executeWhole(plan, this, statement);
-            } catch (QueryException failure) {
-                if (!failure.isDenial()) {
-                    throw failure;
-                }
-            }
-        }
-        return statement.apply(forEachRow(null, store));
+        return plan.computesReturned()
+                        && (execution.isInDraft()
+                                || execution.options().transactions().areStatementsAtomic())
+                ? atomic.executeWhole(plan, this, statement)
+                : statement.apply(forEachRow(null, store));
     }
 
     @Override
-    public boolean areRowsIndependent() {
-        return !Watched.relatesRows(plan);
+    public boolean mayCascade() {
+        return mayCascade(plan);
     }
 
     /** A user who may write a row can insert it into a table without constraints. */
@@ -283,7 +272,11 @@ public final class ConstrainedWrites implements StatementRules {
         return isRebuilt;
     }
 
-    @Override
+    /**
+     * A store on which each write has its own outcome, as the entries of a batch have.
+     *
+     * @param transaction that the writes join, or null for autocommit
+     */
     public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
         int most = groupSize(store);
         boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);

@@ -1,7 +1,6 @@
 package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.ForwardingStore;
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOutcome;
@@ -13,19 +12,17 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of one attempt at an atomic statement. It keeps the writes in a transaction. If they outgrow it and may be divided, it commits
- * those that it has, and passes the others to the store one by one. Writes come from one thread.
+ * The store of one attempt at an atomic statement. It keeps the writes in a transaction, and fails if they outgrow it.
+ * Writes come from one thread.
  */
 final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     /** Lets one statement of the process at a time use more than its share of the heap. */
@@ -40,19 +37,15 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     private final Execution execution;
     private @Nullable QueryException outgrown;
     private @Nullable QueryException failure;
+    private boolean hasWrites;
     private boolean hasTriedCommit;
     private boolean isLarge;
 
-    /** Takes the writes after the first rows were committed; null until then. */
-    private @Nullable ItemStore parts;
-
-    /** What the writes are, and so what happens if they outgrow the transaction. */
+    /** What the writes are. */
     enum Extent {
-        /** A statement that goes on in parts. */
-        DIVISIBLE,
-        /** A statement whose attempt fails. */
+        /** A statement of several rows. */
         WHOLE,
-        /** A few rows with their cascades. The attempt fails, but only at the limits of the store. */
+        /** A few rows with their cascades, which only the limits of the store bound. */
         PART
     }
 
@@ -93,16 +86,6 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         this.execution = execution;
     }
 
-    /** Warns that a statement is not atomic, and returns the store for its remaining rows. */
-    static ItemStore storeOfParts(
-            Transactions transactions, @Nullable StatementRules rules, Execution execution, String reason) {
-        execution.warn(new Warning(
-                Warning.NOT_ATOMIC,
-                "the statement is written in parts, which others may see one by one, because " + reason));
-        ItemStore store = transactions.withoutTransaction(transactions.store(), execution);
-        return rules == null ? store : rules.forEachRow(null, store);
-    }
-
     @Override
     public WriteResponse write(WriteRequest request) {
         return writeEach(List.of(request)).get(0).response();
@@ -110,16 +93,15 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
-        if (parts != null) {
-            return parts.writeEach(requests);
-        } else if (failure != null) {
+        if (failure != null) {
             throw failure;
         }
+        hasWrites = true;
         makeRoom();
         try {
             List<WriteOutcome> kept =
-                    step == null ? writes.writeUntil(requests, this::outgrows) : enforce(step, requests);
-            return outgrown == null ? kept : divide(requests, kept, outgrown);
+                    step == null ? writes.writeUntil(requests, this::outgrows) : step.writeEach(requests);
+            return outgrown == null ? kept : failRest(requests, kept, outgrown);
         } catch (QueryException ofAll) {
             failure = ofAll;
             throw ofAll;
@@ -147,44 +129,17 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         return outgrown != null;
     }
 
-    /** Keeps all of the writes, or none if they do not fit. Rows that may be committed without later ones are checked at once. */
-    private List<WriteOutcome> enforce(StatementRules.Step rules, List<WriteRequest> requests) {
-        Savepoint before = transaction.save();
-        try {
-            List<WriteOutcome> outcomes = rules.writeEach(requests);
-            // The statement itself reports a duplicate key, with its row.
-            boolean hasDuplicate = work.plan().failsOnDuplicates()
-                    && outcomes.stream().anyMatch(WriteOutcome.Failed.class::isInstance);
-            if (work.extent() == Extent.DIVISIBLE && !hasDuplicate) {
-                rules.finish();
-            }
-            return outcomes;
-        } catch (QueryException refusal) {
-            if (!AtomicStatement.isTooLarge(refusal)) {
-                throw refusal;
-            }
-            transaction.restore(before);
-            outgrown = refusal;
-            return List.of();
-        }
-    }
-
-    /** @param kept the outcomes of the first writes, which have fitted */
-    private List<WriteOutcome> divide(List<WriteRequest> requests, List<WriteOutcome> kept, QueryException tooLarge) {
+    /**
+     * Fails the writes that have not fitted. The failure of an earlier row goes first, because no hint would cure it.
+     *
+     * @param kept the outcomes of the first writes, which have fitted
+     */
+    private static List<WriteOutcome> failRest(
+            List<WriteRequest> requests, List<WriteOutcome> kept, QueryException tooLarge) {
+        WriteOutcome failed =
+                kept.stream().filter(AtomicAttempt::failsStatement).findFirst().orElseThrow(() -> tooLarge);
         List<WriteOutcome> outcomes = new ArrayList<>(kept);
-        List<WriteRequest> rest = requests.subList(kept.size(), requests.size());
-        Optional<WriteOutcome> failed =
-                kept.stream().filter(AtomicAttempt::failsStatement).findFirst();
-        if (failed.isPresent()) {
-            // The statement fails before it has written anything, so the remaining writes only need an outcome.
-            outcomes.addAll(Collections.nCopies(rest.size(), failed.get()));
-            return outcomes;
-        } else if (work.extent() != Extent.DIVISIBLE) {
-            throw tooLarge;
-        }
-        commit();
-        parts = storeOfParts(transactions, work.rules(), execution, TransactionRefusals.excess(tooLarge));
-        outcomes.addAll(parts.writeEach(rest));
+        outcomes.addAll(Collections.nCopies(requests.size() - kept.size(), failed));
         return outcomes;
     }
 
@@ -195,15 +150,9 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     /** Checks and commits the writes that it keeps, when the statement has ended. */
     void finish() {
-        if (parts == null) {
-            if (step != null) {
-                step.finish();
-            }
-            commit();
+        if (step != null) {
+            step.finish();
         }
-    }
-
-    private void commit() {
         execution.checkRunning();
         Commit commit = end();
         if (commit != null) {
@@ -243,12 +192,17 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         transaction.discard();
     }
 
+    /** Whether the statement has come to its first write. */
+    boolean hasWrites() {
+        return hasWrites;
+    }
+
     boolean hasTriedCommit() {
         return hasTriedCommit;
     }
 
     @Override
     public boolean undoesFailures() {
-        return parts == null;
+        return true;
     }
 }

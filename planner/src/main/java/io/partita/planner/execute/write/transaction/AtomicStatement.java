@@ -13,14 +13,12 @@ import io.partita.planner.execute.access.CapacityWait;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.write.OutdatedPlans;
-import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.transaction.AtomicAttempt.Extent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
-import io.partita.planner.model.session.TransactionOptions.AtomicStatements;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,8 +31,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a write with autocommit as one transaction, and again if it loses a conflict. It alone decides whether a statement that
- * cannot be one transaction fails or is written in parts. For one execution.
+ * Executes a write with autocommit as one transaction, and again if it loses a conflict. A statement that cannot be one
+ * transaction fails before its first write. For one execution.
  */
 public final class AtomicStatement {
     private final Transactions transactions;
@@ -56,16 +54,15 @@ public final class AtomicStatement {
      * @param statement executes the plan on a store; may be called several times
      */
     public <T> T execute(WritePlan plan, @Nullable StatementRules rules, Function<ItemStore, T> statement) {
-        boolean mayDivide = !isIndivisible() && (rules == null || rules.areRowsIndependent());
-        return attempts(plan, rules, mayDivide ? Extent.DIVISIBLE : Extent.WHOLE, statement);
+        return attempts(plan, rules, Extent.WHOLE, statement);
     }
 
-    /** Executes the writes of one row, or of one part of a statement, which are never divided here. */
+    /** Executes the writes of one row, or of one part of a statement. */
     public <T> T executeWhole(WritePlan plan, StatementRules rules, Function<ItemStore, T> work) {
         return attempts(plan, rules, Extent.PART, work);
     }
 
-    /** Executes a statement that writes several tables. It is never divided. */
+    /** Executes a statement that writes several tables. */
     public <T> T executeInTransaction(BiFunction<Transaction, ItemStore, T> statement) {
         Contention contention = new Contention(pause, execution);
         while (true) {
@@ -142,7 +139,7 @@ public final class AtomicStatement {
         Contention contention = new Contention(pause, execution);
         boolean isOptimistic = rules == null && expectsItsConditions(plan);
         QueryException cause;
-        boolean isLost;
+        boolean hasWrites;
         while (true) {
             Instant begin = clock.instant();
             AtomicAttempt attempt = AtomicAttempt.begin(
@@ -152,14 +149,13 @@ public final class AtomicStatement {
                 attempt.finish();
                 return result;
             } catch (QueryException failure) {
-                if (!attempt.undoesFailures()) {
-                    throw failure;
-                }
+
                 cause = Objects.requireNonNullElse(attempt.failure(), failure);
             } finally {
                 attempt.discard();
             }
-            isLost = cause.code() == QueryErrorCode.DEADLOCK
+            hasWrites = attempt.hasWrites();
+            boolean isLost = cause.code() == QueryErrorCode.DEADLOCK
                     || (cause.getCause() instanceof StoreException refusal
                             && refusal.code() == ErrorCode.TRANSACTION_CONFLICT)
                     || (attempt.hasTriedCommit() && isRace(cause));
@@ -172,26 +168,15 @@ public final class AtomicStatement {
         }
         if (rules != null && cause.getCause() instanceof StoreException refusal && rules.waive(refusal)) {
             ItemStore store = transactions.withoutTransaction(transactions.store(), execution);
-            return extent != Extent.PART && execution.options().transactions().areStatementsAtomic(store.capabilities())
-                    ? execute(plan, null, statement)
-                    : statement.apply(store);
+            return extent == Extent.WHOLE ? execute(plan, null, statement) : statement.apply(store);
         }
-        // One item is written whole in any case. Only a failure of its RETURNING is then not undone.
-        String obstacle = rules == null && WriteExecutor.writesOneItem(plan) ? obstacle(cause) : null;
-        return inParts(rules, statement, obstacle != null ? obstacle : reasonForParts(rules, extent, cause, isLost));
+        throw new StatementRefusal(plan, rules, execution, transactions.store().capabilities())
+                .of(cause, extent, hasWrites);
     }
 
     /** The transaction behind the store that a statement was given, or null if it is written in parts. */
     public static @Nullable Transaction transactionOf(ItemStore store) {
         return store instanceof AtomicAttempt attempt ? attempt.transaction() : null;
-    }
-
-    private boolean isIndivisible() {
-        return execution.options().keepsStatementsWhole(transactions.store().capabilities());
-    }
-
-    private AtomicStatements setting() {
-        return execution.options().transactions().atomicStatements();
     }
 
     /**
@@ -224,73 +209,6 @@ public final class AtomicStatement {
         return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
                 || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
                 || (failure.getCause() instanceof StoreException refusal && CapacityWait.isBeyondCapacity(refusal));
-    }
-
-    /**
-     * Why a statement whose last attempt has written nothing is written in parts. Rows with rules need transactions in any case, so only
-     * their size is a reason.
-     *
-     * @throws QueryException if the statement has to fail instead
-     */
-    private String reasonForParts(@Nullable StatementRules rules, Extent extent, QueryException cause, boolean isLost) {
-        boolean isPart = extent == Extent.PART;
-        if (isPart
-                || setting() == AtomicStatements.ALWAYS
-                || (isIndivisible() && cause.code() == QueryErrorCode.TRANSACTION_TOO_LARGE)) {
-            if (cause.code() != QueryErrorCode.TRANSACTION_TOO_LARGE) {
-                throw cause;
-            }
-            String excess = TransactionRefusals.excess(cause);
-            throw isPart
-                    ? TransactionRefusals.indivisible(
-                            excess,
-                            "a row is written together with its cascades",
-                            "change or delete the children first",
-                            cause)
-                    : TransactionRefusals.indivisible(
-                            excess,
-                            setting() == AtomicStatements.ALWAYS
-                                    ? "atomicStatements=always allows no parts"
-                                    : "a statement is atomic",
-                            execution
-                                            .options()
-                                            .allowsDrafts(transactions.store().capabilities())
-                                    ? "write fewer rows at a time, or check that the user may also create, alter and drop the tables"
-                                    : "write fewer rows at a time",
-                            cause);
-        } else if (rules != null && isTooLarge(cause)) {
-            return TransactionRefusals.excess(cause);
-        }
-        String reason =
-                isLost ? "it has lost conflicts with other writers for longer than lockTimeout" : obstacle(cause);
-        if (reason == null || rules != null || setting() != AtomicStatements.AUTO) {
-            throw cause;
-        }
-        return reason;
-    }
-
-    private <T> T inParts(@Nullable StatementRules rules, Function<ItemStore, T> statement, String reason) {
-        boolean isRehearsed = rules != null && !rules.areRowsIndependent();
-        if (isRehearsed) {
-            new Rehearsal(transactions, rules, execution).check(statement, reason);
-        }
-        try {
-            return statement.apply(AtomicAttempt.storeOfParts(transactions, rules, execution, reason));
-        } catch (QueryException failure) {
-            throw isRehearsed ? Rehearsal.ofParts(failure) : failure;
-        }
-    }
-
-    /** What keeps the store from committing a transaction, but perhaps not from writing its rows; null if nothing does. */
-    private static @Nullable String obstacle(QueryException failure) {
-        if (!(failure.getCause() instanceof StoreException refusal)) {
-            return null;
-        } else if (refusal.code() == ErrorCode.ACCESS_DENIED) {
-            return "the user may not read its rows by key, or write them in a transaction";
-        } else if (CapacityWait.isBeyondCapacity(refusal)) {
-            return "the table has too few write units at hand for one transaction";
-        }
-        return null;
     }
 
     /**

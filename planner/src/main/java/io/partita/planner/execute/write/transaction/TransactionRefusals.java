@@ -29,14 +29,6 @@ final class TransactionRefusals {
                 : "the store does not take its rows in one transaction";
     }
 
-    /** The refusal of a statement with autocommit that neither fits into a transaction nor may be divided. */
-    static QueryException indivisible(String excess, String obstacle, String cure, QueryException cause) {
-        return QueryException.of(
-                QueryErrorCode.TRANSACTION_TOO_LARGE,
-                "the statement is too large (" + excess + "), and " + obstacle + ": " + cure,
-                cause);
-    }
-
     static StoreException notPossible(String message) {
         return of(new QueryException(QueryErrorCode.TRANSACTION_REFUSED, message));
     }

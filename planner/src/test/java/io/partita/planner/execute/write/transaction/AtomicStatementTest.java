@@ -39,16 +39,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write of several rows with autocommit, when its commit meets other writers, limits and failures. */
 final class AtomicStatementTest {
-    private static final SessionOptions AUTO = options(TransactionOptions.AtomicStatements.AUTO);
-    /** Only a statement that cannot go on in a draft is written in parts. */
-    private static final SessionOptions IN_PARTS = SessionOptions.DEFAULT.withTransactions(new TransactionOptions(
-            true, TransactionOptions.AtomicStatements.TRUE, Duration.ofSeconds(1), Duration.ofHours(1)));
+    private static final SessionOptions ATOMIC = options(TransactionOptions.AtomicStatements.ALWAYS);
 
     private static final String DOUBLE = "UPDATE items SET n = n * 2 WHERE p = 'a'";
 
     private final Bench bench = Bench.withTable();
     private QueryEngine engine = new QueryEngine(bench.store(), bench.clock(), bench.workers());
-    private Execution execution = Execution.of(AUTO);
+    private Execution execution = Execution.of(ATOMIC);
 
     private static SessionOptions options(TransactionOptions.AtomicStatements atomic) {
         return SessionOptions.DEFAULT.withTransactions(
@@ -120,18 +117,13 @@ final class AtomicStatementTest {
     }
 
     @Test
-    void aStatementThatAlwaysLosesEndsRowByRowUnlessItMustBeAtomic() {
+    void aStatementThatAlwaysLosesWritesNothing() {
         beforeCommits(Integer.MAX_VALUE, number -> bench.put(item("p", "a", "s", 2, "n", 10 * number)));
-        execution = Execution.of(options(TransactionOptions.AtomicStatements.TRUE));
+
         assertThat(catchThrowableOfType(QueryException.class, () -> count(DOUBLE))
                         .code())
                 .isEqualTo(QueryErrorCode.TRANSACTION_CONFLICT);
         assertThat(n(1)).isEqualTo(AttributeValue.of(1));
-
-        execution = Execution.of(AUTO);
-        assertThat(count(DOUBLE)).isEqualTo(2);
-        assertThat(n(1)).isEqualTo(AttributeValue.of(2));
-        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "lockTimeout");
     }
 
     @Test
@@ -152,12 +144,17 @@ final class AtomicStatementTest {
     }
 
     @Test
-    void aUserWhoMayNotCommitWritesRowByRow() {
+    void aUserWhoMayNotCommitWritesRowByRowOnlyWithTheHint() {
         beforeCommits(1, number -> {
             throw new StoreException(ErrorCode.ACCESS_DENIED, "no transactions");
         });
-        assertThat(count(DOUBLE)).isEqualTo(2);
-        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "may not");
+        String inParts = "UPDATE /*+ IN_PARTS */ items SET n = n * 2 WHERE p = 'a'";
+        assertThatThrownBy(() -> count(DOUBLE))
+                .hasMessageContaining("no transactions")
+                .hasMessageEndingWith(inParts);
+        assertThat(n(1)).isEqualTo(AttributeValue.of(1));
+        assertThat(count(inParts)).isEqualTo(2);
+        assertThat(bench.store().requests(TransactWriteRequest.class)).hasSize(1);
     }
 
     @Test
@@ -197,17 +194,17 @@ final class AtomicStatementTest {
     }
 
     @Test
-    void rowsThatOutgrowACommitAreLeftToADraftOrWrittenInPartsAndCountedWhenOneFails() {
+    void rowsThatOutgrowACommitAreLeftToADraftOrWrittenInPartsOnRequestAndCountedWhenOneFails() {
         String insert = IntStream.range(0, 1_200)
                 .mapToObj(i -> "('b', " + i + ")")
                 .collect(Collectors.joining(", ", "INSERT INTO items (p, s) VALUES ", ", ('a', 1)"));
-        execution = Execution.of(AUTO.withMaxIntermediateBytes(100_000));
+        execution = Execution.of(ATOMIC.withMaxIntermediateBytes(100_000));
         assertThatThrownBy(() -> count(insert)).hasMessageContainingAll("too large", "maxIntermediateBytes");
         assertThat(bench.store().count("items", null, true)).hasValue(2);
 
-        execution = Execution.of(IN_PARTS);
-        assertThatThrownBy(() -> count(insert)).hasMessageEndingWith("(row 1201 of 1201; 1200 rows were written)");
-        assertThat(execution.warnings()).singleElement().asString().contains("01P03", "101 items");
+        assertThatThrownBy(() -> count(insert.replace("INSERT", "INSERT /*+ IN_PARTS */")))
+                .hasMessageEndingWith("(row 1201 of 1201; 1200 rows were written)");
+
         assertThat(bench.store().count("items", null, true)).hasValue(1_202);
     }
 

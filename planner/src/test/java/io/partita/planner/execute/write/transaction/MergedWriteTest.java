@@ -270,7 +270,7 @@ final class MergedWriteTest {
     void itemsOfTooManyBytesAreRefusedAtTheStatement() {
         String large = "x".repeat(390_000);
         options = options.withTransactions(new TransactionOptions(
-                true, TransactionOptions.AtomicStatements.AUTO, Duration.ZERO, Duration.ofHours(1)));
+                true, TransactionOptions.AtomicStatements.ALWAYS, Duration.ZERO, Duration.ofHours(1)));
         for (int i = 0; i < 10; i++) {
             inTransaction("INSERT INTO accounts (id, text) VALUES ('l" + i + "', '" + large + "')");
         }

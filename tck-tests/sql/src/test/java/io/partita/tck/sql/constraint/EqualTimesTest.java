@@ -92,7 +92,8 @@ class EqualTimesTest {
             denied.addAll(List.of(operations.split(" ")));
             for (String write : List.of(
                     "INSERT INTO marks (at) VALUES ('2024-06-02')",
-                    "INSERT INTO marks (at) VALUES ('2024-06-03'), ('2024-06-04')",
+                    "INSERT " + (denied.contains("TransactWriteItems") ? "/*+ IN_PARTS */ " : "")
+                            + "INTO marks (at) VALUES ('2024-06-03'), ('2024-06-04')",
                     "UPSERT INTO marks (at) VALUES ('2024-06-05')")) {
                 statement.execute(write);
                 assertThat(statement.getWarnings().getMessage()).contains("ConditionCheckItem");

@@ -121,7 +121,8 @@ final class HangingCallsTest extends DoctoredDatabase {
                 "GetItem|57014|" + READ,
                 "Scan|57014|SELECT /*+ SEGMENTS(4) */ n FROM things",
                 "Scan|57014|TRUNCATE TABLE things",
-                "PutItem|08007|INSERT INTO things (k) VALUES ('b'), ('c'), ('d')"
+                "PutItem|08007|INSERT /*+ IN_PARTS */ INTO things (k) VALUES ('b'), ('c'), ('d')",
+                "TransactWriteItems|08007|INSERT INTO things (k) VALUES ('b'), ('c'), ('d')"
             })
     void cancellingAndInterruptingEndAStatement(String operation, String expected, String sql) throws Exception {
         for (boolean interrupts : List.of(false, true)) {

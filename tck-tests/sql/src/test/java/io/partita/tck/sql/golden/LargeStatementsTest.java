@@ -63,7 +63,7 @@ class LargeStatementsTest extends TwoConnections {
     }
 
     @Test
-    void aCollisionThatTheRehearsalHasNoMemoryForIsNoDuplicate() throws SQLException {
+    void aLargeStatementWithoutADraftWritesNothing() throws SQLException {
         run(one, "INSERT INTO big SELECT g, g FROM generate_series(1, 300) AS t(g)");
         try (Connection small = with("maxIntermediateBytes=100000&limits=amazon")) {
             assertThatThrownBy(
@@ -71,7 +71,8 @@ class LargeStatementsTest extends TwoConnections {
                                     small,
                                     "UPSERT INTO big SELECT g, CASE WHEN g < 200 THEN -g ELSE g + 1 END FROM generate_series(1, 300) AS t(g)"))
                     .hasFieldOrPropertyWithValue("SQLState", "54P04")
-                    .hasMessageContaining("items were written");
+                    .hasMessageContaining("has written nothing");
         }
+        assertThat(number(one, "SELECT SUM(id) FROM big WHERE id = m")).isEqualTo(45_150);
     }
 }

@@ -24,7 +24,7 @@ class VectorSqlTest {
     /** The points lie on a line, so the distance to [0,0] is the id. */
     private static final String SCHEMA = """
     CREATE TABLE items (id INT PRIMARY KEY, label INT, tenant TEXT, note TEXT, e vector(2))
-    INSERT INTO items SELECT n, NULLIF(n % 10, 0), 't' || n % 3, 'n' || n, ARRAY[n, 0] FROM generate_series(1, 150) g (n)
+    INSERT /*+ IN_PARTS */ INTO items SELECT n, NULLIF(n % 10, 0), 't' || n % 3, 'n' || n, ARRAY[n, 0] FROM generate_series(1, 150) g (n)
     CREATE INDEX near ON items USING hnsw (e vector_l2_ops, label, tenant)""";
 
     private static final String NEAREST = "SELECT id FROM items ORDER BY e <-> '[0,0]' LIMIT 3";
