@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.ScalarPaths;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.UpdateValue;
 import java.util.ArrayList;
@@ -55,6 +56,35 @@ final class AssignedValue {
         this.conditions = conditions;
     }
 
+    /**
+     * Whether the value is unknown because the item lacks what the update moves into it. Adds the conditions on which that answer holds.
+     */
+    boolean hasNothingToMove(MovedValues moved) {
+        Scalar value = set.value() instanceof WritePlan.Computed computed
+                ? computed.value()
+                : set.value() instanceof WritePlan.MadeByStore made ? made.value() : null;
+        if (value == null) {
+            return false;
+        }
+        List<Path> sources = moved.sourcesOf(value);
+        if (!isWhole || sources.stream().allMatch(path -> path.in(item) != null)) {
+            sources.forEach(path -> conditions.add(new Condition.Exists(path)));
+            return false;
+        }
+        if (set.value() instanceof WritePlan.MadeByStore made) {
+            made.reads().forEach(attribute -> conditions.add(WriteKeys.unchanged(attribute, item)));
+        }
+        return !Truth.isKnown(value.evaluate(item, arguments));
+    }
+
+    /** Makes the action without help from the store, which needs fewer conditions. The item must be whole. */
+    Update.Action computedAction() {
+        return set.value() instanceof WritePlan.MadeByStore made
+                        && !(new StoreForm(column, item, arguments).assigned(made.form()) instanceof Update.Constant)
+                ? computed(made)
+                : action();
+    }
+
     Update.Action action() {
         UpdateValue value = set.value();
         if (value instanceof WritePlan.Given given) {
@@ -78,6 +108,10 @@ final class AssignedValue {
             conditions.add(KeptForm.NEEDS_ITEM);
             return new Update.Remove(set.path());
         }
+        return computed(made);
+    }
+
+    private Update.Action computed(WritePlan.MadeByStore made) {
         for (String attribute : made.reads()) {
             conditions.add(WriteKeys.unchanged(attribute, item));
         }

@@ -10,6 +10,9 @@ import java.util.List;
  * @param conditions what must be true of the item for the update to be what the statement says
  */
 record Change(Update update, List<Condition> conditions) {
+    /** That of a delete. */
+    static final Change NONE = new Change(new Update(List.of()), List.of());
+
     Change {
         conditions = List.copyOf(conditions);
     }

@@ -8,8 +8,10 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +38,25 @@ final class DeleteWriter {
             return null;
         }
         WriteOptions options = delete.failsOnCondition() ? strict(condition) : lenient(condition);
-        return new KeyedRequest(
-                new WriteRequest.Delete(
-                        delete.table().name(), key, delete.table().guard(options)),
-                this::deleted,
-                delete.failsOnCondition() ? null : item -> PendingWrite.Step.over(Written.NOTHING));
+        WriteRequest request = new WriteRequest.Delete(
+                delete.table().name(), key, delete.table().guard(options));
+        if (delete.failsOnCondition()) {
+            return new KeyedRequest(request, this::deleted, null);
+        }
+        return condition == null || GuardedWrites.isForStore(condition)
+                ? new KeyedRequest(request, this::deleted, item -> PendingWrite.Step.over(Written.NOTHING))
+                : new KeyedRequest(GuardedWrites.askingForItem(delete.table(), request), this::deleted, this::lookAt);
+    }
+
+    /** Evaluates a predicate that is too large for the store. */
+    private PendingWrite.Step lookAt(@Nullable Item item) {
+        PendingWrite.Step nothing = PendingWrite.Step.over(Written.NOTHING);
+        Scalar predicate = Objects.requireNonNull(delete.condition());
+        WritePlan.Guard guard = new WritePlan.Guard(List.of(predicate), predicate, List.of());
+        return item == null
+                ? nothing
+                : new GuardedWrites(delete.table(), guard, null, delete.returned(), arguments)
+                        .start(item, () -> nothing);
     }
 
     private WriteOptions lenient(@Nullable Condition condition) {

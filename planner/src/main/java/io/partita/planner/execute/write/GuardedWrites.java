@@ -1,23 +1,31 @@
 package io.partita.planner.execute.write;
 
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Guard;
 import io.partita.planner.model.plan.WritePlan.Returned;
+import io.partita.planner.model.predicate.AttributePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * if they are not, the item comes back with the failure and is looked at again.
  */
 final class GuardedWrites {
+    /** A condition of more operators could pass the 4 KB of an expression. */
+    private static final int MOST_OPERATORS = 200;
 
     private final SqlTable table;
     private final Guard guard;
@@ -62,6 +72,24 @@ final class GuardedWrites {
         this.returned = returned;
         this.arguments = arguments;
         this.condition = guard.condition() == null ? null : ConditionTranslator.translate(guard.condition(), arguments);
+    }
+
+    /** Whether the store should check a condition. Otherwise the item is read, and written on condition that it is unchanged. */
+    static boolean isForStore(Condition condition) {
+        return ConditionLimits.fits(condition, MOST_OPERATORS);
+    }
+
+    /** A write that changes nothing, and fails with the item. It needs the same permission as the given one. */
+    static WriteRequest askingForItem(SqlTable table, WriteRequest write) {
+        WriteOptions options = table.guard(new WriteOptions(
+                new Condition.And(List.of(WriteKeys.exists(table), KeptForm.NEEDS_ITEM)), ReturnValues.NONE, true));
+        return write instanceof WriteRequest.UpdateItem update
+                ? new WriteRequest.UpdateItem(
+                        table.name(),
+                        update.key(),
+                        new Update(update.update().actions().subList(0, 1)),
+                        options)
+                : write.with(options);
     }
 
     /** Keeps attributes that are none of the item, but were made for it, when the item is looked at again. */
@@ -122,20 +150,45 @@ final class GuardedWrites {
         }
 
         private WriteRequest makeRequest(boolean isWhole) {
-            PrimaryKey key = KeyValues.of(WriteKeys.schema(table), item);
-            if (assignments == null) {
-                return new WriteRequest.Delete(
-                        table.name(),
-                        key,
-                        table.guard(new WriteOptions(conditions(List.of()), Images.ofDelete(returned), true)));
-            }
-            Change change = new UpdateTranslator(item, isWhole, arguments).translate(assignments);
+            Change change = change(new UpdateTranslator(item, isWhole, arguments));
             Condition all = conditions(change.conditions());
-            return new WriteRequest.UpdateItem(
-                    table.name(),
-                    key,
-                    change.update(),
-                    table.guard(new WriteOptions(all, Images.ofUpdate(returned), true)));
+            if (isForStore(all)) {
+                return request(change, all);
+            } else if (!isWhole) {
+                return askingForItem(table, request(change, all));
+            }
+            Change computed = change(new UpdateTranslator(item, true, arguments).computingAll());
+            return request(computed, asRead(computed.conditions()));
+        }
+
+        private Change change(UpdateTranslator translator) {
+            return assignments == null ? Change.NONE : translator.translate(table, assignments);
+        }
+
+        private WriteRequest request(Change change, Condition all) {
+            PrimaryKey key = KeyValues.of(WriteKeys.schema(table), item);
+            return assignments == null
+                    ? new WriteRequest.Delete(
+                            table.name(), key, table.guard(new WriteOptions(all, Images.ofDelete(returned), true)))
+                    : new WriteRequest.UpdateItem(
+                            table.name(),
+                            key,
+                            change.update(),
+                            table.guard(new WriteOptions(all, Images.ofUpdate(returned), true)));
+        }
+
+        /** The predicate is true of the whole item, so it stays true while the attributes that it reads are unchanged. */
+        private Condition asRead(List<Condition> ofChange) {
+            Set<Condition> all = new LinkedHashSet<>();
+            all.add(WriteKeys.exists(table));
+            if (guard.condition() != null) {
+                AttributePaths.of(List.of(guard.condition()))
+                        .attributes()
+                        .forEach(attribute -> all.add(WriteKeys.unchanged(attribute, item)));
+            }
+            guard.unchanged().forEach(attribute -> all.add(WriteKeys.unchanged(attribute, item)));
+            all.addAll(ofChange);
+            return all.size() == 1 ? all.iterator().next() : new Condition.And(List.copyOf(all));
         }
 
         private Condition conditions(List<Condition> ofChange) {
@@ -180,7 +233,13 @@ final class GuardedWrites {
         }
 
         private Step failed(StoreException failure) {
-            if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
+            if (failure.refusalReason() == RefusalReason.TOO_MANY_OPERATORS) {
+                throw QueryException.of(
+                        QueryErrorCode.TRANSACTION_TOO_LARGE,
+                        "the statement reads more attributes of an item than one request of the DynamoDB protocol can check, about "
+                                + ConditionLimits.MAX_OPERATORS / 2 + "; split it into statements that read fewer",
+                        failure);
+            } else if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 throw UpdateFailures.of(failure, request);
             }
             Item now = failure.item();

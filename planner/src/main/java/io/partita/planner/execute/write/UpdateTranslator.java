@@ -6,6 +6,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -30,6 +31,7 @@ public final class UpdateTranslator {
     private final boolean isWhole;
     private final Arguments arguments;
     private final List<Condition> conditions = new ArrayList<>();
+    private boolean computesAll;
 
     /**
      * A translator for one item.
@@ -46,15 +48,28 @@ public final class UpdateTranslator {
     /** The update of assignments that have no parameters, and that no declared column converts. */
     public static Update unconditional(List<Assignment> assignments) {
         return new UpdateTranslator(Item.EMPTY, false, Arguments.NONE)
-                .translate(assignments)
+                .translate(assignments, MovedValues.NONE)
                 .update();
     }
 
-    Change translate(List<Assignment> assignments) {
+    /** Computes every value of the whole item here, so that each condition only says that an attribute is as it was read. */
+    UpdateTranslator computingAll() {
+        computesAll = true;
+        return this;
+    }
+
+    Change translate(SqlTable table, List<Assignment> assignments) {
+        return translate(assignments, MovedValues.of(table, assignments));
+    }
+
+    private Change translate(List<Assignment> assignments, MovedValues moved) {
         List<Update.Action> actions = new ArrayList<>(assignments.size());
         long size = 0;
         for (Assignment assignment : assignments) {
-            Update.Action action = action(assignment);
+            Update.Action action = action(assignment, moved);
+            if (action == null) {
+                continue;
+            }
             if (assignments.size() > FEW_ASSIGNMENTS
                     && action instanceof Update.SetTo set
                     && set.value() instanceof Update.Constant constant) {
@@ -66,11 +81,14 @@ public final class UpdateTranslator {
         return new Change(new Update(actions), conditions);
     }
 
-    private Update.Action action(Assignment assignment) {
+    /** Returns null if the assignment leaves the item as it is. */
+    private Update.@Nullable Action action(Assignment assignment, MovedValues moved) {
         if (assignment instanceof WritePlan.SetTo set) {
-            return set.column() == null
-                    ? set(set)
-                    : new AssignedValue(set, item, isWhole, arguments, conditions, assumptions).action();
+            if (set.column() == null) {
+                return set(set);
+            }
+            AssignedValue value = new AssignedValue(set, item, isWhole, arguments, conditions, assumptions);
+            return value.hasNothingToMove(moved) ? null : computesAll ? value.computedAction() : value.action();
         } else if (assignment instanceof WritePlan.Remove remove) {
             return new Update.Remove(remove.path());
         } else if (assignment instanceof WritePlan.AddToSet add) {

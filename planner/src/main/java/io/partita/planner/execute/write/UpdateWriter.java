@@ -43,7 +43,8 @@ final class UpdateWriter {
         } else if (condition != null) {
             conditions.add(condition);
         }
-        Change change = new UpdateTranslator(Item.EMPTY, false, arguments).translate(update.assignments());
+        Change change =
+                new UpdateTranslator(Item.EMPTY, false, arguments).translate(update.table(), update.assignments());
         conditions.addAll(change.conditions());
         boolean mayNeedItem = !change.conditions().isEmpty();
         return key == null
@@ -65,8 +66,11 @@ final class UpdateWriter {
             PrimaryKey key, Update changes, List<Condition> conditions, boolean returnItemOnFailure) {
         Condition condition = conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions);
         WriteOptions options = new WriteOptions(condition, Images.ofUpdate(update.returned()), returnItemOnFailure);
-        return new WriteRequest.UpdateItem(
+        WriteRequest request = new WriteRequest.UpdateItem(
                 update.table().name(), key, changes, update.table().guard(options));
+        return update.failsIfAbsent() || GuardedWrites.isForStore(condition)
+                ? request
+                : GuardedWrites.askingForItem(update.table(), request);
     }
 
     /** The item is absent, its WHERE is false, or the store would have made another value of it than SQL does. */

@@ -67,6 +67,8 @@ public enum RefusalReason {
 
     /** A guard or link names a row that the policies deny. */
     FORBIDDEN_ROW(ErrorCode.ACCESS_DENIED, Pattern.quote(RefusalTexts.FORBIDDEN_ROW)),
+    /** An expression has more than 300 operators. */
+    TOO_MANY_OPERATORS("The expression contains too many operators"),
     /** The code says all that is known. */
     OTHER("");
 

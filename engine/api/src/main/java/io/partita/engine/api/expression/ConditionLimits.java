@@ -10,7 +10,8 @@ import io.partita.engine.api.error.StoreException;
  * parameters</a>.
  */
 public final class ConditionLimits {
-    private static final int MAX_OPERATORS = 300;
+    /** The most operators of one expression. */
+    public static final int MAX_OPERATORS = 300;
 
     /** The most candidates of one IN. */
     public static final int MAX_CANDIDATES = 100;
@@ -31,6 +32,41 @@ public final class ConditionLimits {
      */
     public static void check(Condition condition, String parameter) {
         new ConditionLimits(parameter).visit(condition);
+    }
+
+    /**
+     * The same for the condition of a write in Partita's engine. The condition that an item is as it was read passes at any width: it has no
+     * depth, and SQL needs it for rows of many columns.
+     *
+     * @throws StoreException VALIDATION
+     */
+    public static void checkInEngine(Condition condition) {
+        if (!isAsRead(condition)) {
+            check(condition, "ConditionExpression");
+        }
+    }
+
+    /** Whether a condition says that an attribute exists, and then only that others exist, are absent or have some value. */
+    private static boolean isAsRead(Condition condition) {
+        return condition instanceof Condition.And and
+                && and.conditions().size() > MAX_OPERATORS / 2
+                && and.conditions().get(0) instanceof Condition.Exists
+                && and.conditions().stream()
+                        .allMatch(each -> each instanceof Condition.Exists
+                                || each instanceof Condition.NotExists
+                                || (each instanceof Condition.Comparison test
+                                        && test.comparator() == Condition.Comparator.EQUAL));
+    }
+
+    /** Whether a condition has at most so many operators, and no IN with too many candidates. */
+    public static boolean fits(Condition condition, int operators) {
+        ConditionLimits limits = new ConditionLimits("");
+        try {
+            limits.visit(condition);
+        } catch (StoreException tooLarge) {
+            return false;
+        }
+        return limits.operators <= operators;
     }
 
     private void visit(Condition condition) {

@@ -8,6 +8,7 @@ import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import org.jspecify.annotations.Nullable;
 
@@ -90,16 +91,25 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
         }
     }
 
-    /** The condition of an only write was checked with the write. */
+    /** A commit that leaves this process may travel as expressions of the protocol. */
     private void checkCondition(TrackedItem item) {
-        Condition condition = item.onlyWrite() != null || isNew(item) || isNarrow(item)
-                ? null
-                : MergedWrite.of(tables.used(item.id().table()), item).options().condition();
+        WriteRequest only = item.onlyWrite();
+        Condition condition = only != null
+                ? only.options().condition()
+                : isNew(item) || isNarrow(item)
+                        ? null
+                        : MergedWrite.of(tables.used(item.id().table()), item)
+                                .options()
+                                .condition();
         if (condition == null) {
             return;
         }
         try {
-            ConditionLimits.check(condition, "ConditionExpression");
+            if (capabilities.hasItemsInProcess()) {
+                ConditionLimits.checkInEngine(condition);
+            } else {
+                ConditionLimits.check(condition, "ConditionExpression");
+            }
         } catch (StoreException tooLarge) {
             throw TransactionRefusals.tooLarge(
                     "the transaction depends on too many attributes of " + text(item)

@@ -28,7 +28,7 @@ public final class WriteEvaluation {
         this.request = request;
         Condition condition = request.options().condition();
         if (condition != null) {
-            ConditionLimits.check(condition, "ConditionExpression");
+            ConditionLimits.checkInEngine(condition);
         }
         if (request instanceof WriteRequest.Put put) {
             ItemValidation.checkPut(table, put.item());

@@ -69,7 +69,7 @@ public record PreparedWrite(Table table, WriteRequest request, ItemCommand comma
     private static ItemCommand command(Table table, WriteRequest request) {
         WriteOptions options = request.options();
         if (options.condition() != null) {
-            ConditionLimits.check(options.condition(), "ConditionExpression");
+            ConditionLimits.checkInEngine(options.condition());
         }
         Condition condition = options.condition();
         // The replica compares the version again, in the order of its log.
