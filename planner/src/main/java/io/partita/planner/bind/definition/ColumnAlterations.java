@@ -33,7 +33,6 @@ import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
@@ -199,14 +198,8 @@ final class ColumnAlterations {
             generated.reading(slot).forEach(reader -> drop(reader, drop.position()));
             constraints.dropThoseOf(slot.name(), drop.cascades(), drop.position());
             indexes.dropThoseOf(slot.name());
-            noteLoss(slot, drop.cascades());
-            if (!sketch.isSqlTable()) {
-                sketch.binding
-                        .warnings()
-                        .add(new Execution.Warning(
-                                Execution.Warning.HIDDEN_ATTRIBUTE,
-                                "the items keep their values of " + slot.name() + "; UPDATE " + sketch.name + " REMOVE "
-                                        + RuleText.ofName(slot.name()) + " removes them"));
+            if (slot.origin != null) {
+                (drop.cascades() ? sketch.cascading : sketch.restricted).add(slot.origin);
             }
         }
         dropIdentity(slot);
@@ -218,10 +211,10 @@ final class ColumnAlterations {
         }
     }
 
-    /** Notes a column that is dropped or gets another type, for the views that use it. */
-    private void noteLoss(Slot slot, boolean cascades) {
+    /** Notes a column that gets another type, for the views that use it. */
+    private void noteLoss(Slot slot) {
         if (slot.origin != null && sketch.isSqlTable()) {
-            (cascades ? sketch.cascading : sketch.restricted).add(slot.origin);
+            sketch.restricted.add(slot.origin);
         }
     }
 
@@ -284,7 +277,7 @@ final class ColumnAlterations {
                 && TypeNames.ofColumn(old, sketch.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(changed.typeName()) != SqlType.TIMESTAMPTZ;
         if (sketch.binding.has(Meaning.EXACT_NAMES) || using.isPresent() || !ColumnBinder.widens(old, changed)) {
-            noteLoss(slot, false);
+            noteLoss(slot);
         }
         if (using.isEmpty()
                 && ColumnBinder.widens(old, changed)

@@ -346,9 +346,7 @@ final class SketchResult {
                         && !sketch.before.primaryKey().isEmpty()));
         sketch.before.definition().columns().stream()
                 .map(ColumnDefinition::name)
-                .filter(column -> sketch.slot(column).isEmpty()
-                        && (sketch.isSqlTable()
-                                || sketch.columns.stream().anyMatch(slot -> column.equals(slot.origin))))
+                .filter(column -> sketch.slot(column).isEmpty())
                 .forEach(removed::add);
         String numbered = sketch.columns.stream()
                 .filter(slot -> sketch.newSequence != null
