@@ -277,8 +277,8 @@ class StatementTest {
 
     @Test
     void batchesReportTheWarningsOfPlanning() throws SQLException {
-        statement.execute("CREATE TABLE keyless (id INT)");
-        String keyless = "INSERT INTO keyless VALUES (1) ON CONFLICT DO NOTHING";
+        statement.execute("CREATE TABLE keyless (id INT, tags LIST)");
+        String keyless = "UPDATE keyless SET tags = [tags[1]] WHERE id = 1";
         try (PreparedStatement prepared = connection.prepareStatement(keyless)) {
             for (int i = 0; i < 2; i++) {
                 statement.addBatch(keyless);
@@ -287,7 +287,7 @@ class StatementTest {
             for (Statement batch : List.of(statement, prepared)) {
                 batch.executeBatch();
 
-                assertThat(batch.getWarnings().getSQLState()).isEqualTo("01P10");
+                assertThat(batch.getWarnings().getSQLState()).isEqualTo("01P19");
                 assertThat((Throwable) batch.getWarnings().getNextWarning()).isNull();
             }
         }

@@ -48,7 +48,6 @@ import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
@@ -171,23 +170,23 @@ public final class InsertBinder {
                         .orElse(WritePlan.ConflictTarget.KEY),
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
-        warnIfNothingConflicts(put);
+        requireKeyToConflict(put);
         return insert.source() instanceof InsertQuery query
                 ? new InsertQueryBinder(binding.under(insert.hints()), query, scope, put).bind()
                 : BoundStatement.of(put);
     }
 
-    private void warnIfNothingConflicts(WritePlan.Put put) {
-        if (put.conflict() != Conflict.FAIL
+    /** Without a key, an upsert would add the row that it is meant to replace. DO NOTHING means no particular row, as in PostgreSQL. */
+    private void requireKeyToConflict(WritePlan.Put put) {
+        if ((put.conflict() == Conflict.REPLACE || put.conflict() == Conflict.UPDATE)
                 && table.primaryKey().isEmpty()
                 && put.target().uniques().isEmpty()) {
-            binding.warnings()
-                    .add(new Warning(
-                            Warning.WITHOUT_KEY,
-                            "table \"" + table.name()
-                                    + "\" has no primary key by which to find an existing row, so every row is added;"
-                                    + " declare one: ALTER TABLE " + DefinitionText.name(table.name())
-                                    + " ADD PRIMARY KEY (…)"));
+            throw BindingRefusals.invalid(
+                    "table \"" + table.name()
+                            + "\" has no primary key by which to find an existing row; add rows with a plain INSERT,"
+                            + " or declare a key: ALTER TABLE " + DefinitionText.name(table.name())
+                            + " ADD PRIMARY KEY (…)",
+                    insert.table().position());
         }
     }
 
