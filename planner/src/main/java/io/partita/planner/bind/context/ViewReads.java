@@ -32,6 +32,10 @@ public final class ViewReads {
         isOfWrite = true;
     }
 
+    public boolean isOfWrite() {
+        return isOfWrite;
+    }
+
     public boolean isOfAbsence(TableReference reference) {
         return isOfWrite && !harmless.contains(reference);
     }

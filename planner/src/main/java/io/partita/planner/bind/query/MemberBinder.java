@@ -26,6 +26,9 @@ record MemberBinder(Binding binding, Function<Scalar.Column, ColumnDescription> 
             return steps;
         }
         String attribute = of(members).resolve(first.name(), binding.names(), binding.warnings()::add);
+        if (binding.views().reads().isOfWrite()) {
+            of(members).requireCertain(attribute, first.name().position());
+        }
         List<PathStep> resolved = new ArrayList<>(steps);
         resolved.set(
                 0, new NameStep(new Identifier(attribute, true, first.name().position()), first.position()));

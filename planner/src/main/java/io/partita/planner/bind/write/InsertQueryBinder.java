@@ -23,6 +23,7 @@ import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.ChangeMembers;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
@@ -116,6 +117,11 @@ final class InsertQueryBinder {
                 : null;
         SqlTable origin = image == null ? copied : binding.catalog().table(image.table());
         List<ColumnDescription> columns = origin == null ? List.of() : SelectListBinder.known(origin);
+        if (image != null) {
+            ChangeMembers members = new ChangeMembers(binding.catalog().table(image.table()), image.isKey());
+            columns.forEach(column ->
+                    members.requireCertain(column.label(), source.query().position()));
+        }
         WritePlan.Put each = each(columns.stream().map(ColumnDescription::label).toList(), columns, put.defaults());
         return new WritePlan.PutEach(each, wholeItems(query), List.of(), namesTable());
     }

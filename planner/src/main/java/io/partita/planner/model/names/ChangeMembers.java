@@ -1,8 +1,12 @@
 package io.partita.planner.model.names;
 
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.Comparator;
@@ -27,10 +31,35 @@ public record ChangeMembers(SqlTable table, boolean isKey) {
                         .filter(key -> name.quoted() ? key.equals(name.text()) : key.equalsIgnoreCase(name.text()))
                         .min(Comparator.comparing(key -> !key.equals(name.text())))
                 : names.find(table, name).map(Column::name);
-        if (found.isEmpty()) {
+        if (found.isPresent()) {
+            return found.get();
+        }
+        String current =
+                isKey ? name.text() : AlteredColumns.of(table.definition()).currentName(table, name.text());
+        if (current.equals(name.text())) {
             warnings.accept(unknown(name.text()));
         }
-        return found.orElse(name.text());
+        return current;
+    }
+
+    /**
+     * Refuses to let a write take a member for the column of its name, if ALTER TABLE has changed what that name means.
+     *
+     * @throws QueryException WRONG_STATE
+     */
+    public void requireCertain(String attribute, Position position) {
+        if (!isKey
+                && table.column(attribute).isPresent()
+                && AlteredColumns.of(table.definition()).isUncertain(table, attribute)) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_STATE,
+                    "table \"" + table.name()
+                            + "\" was altered after its stream began, so earlier changes may have other values of \""
+                            + attribute
+                            + "\", or another name for it; list the columns, read this one as it was recorded, as in CAST(old AS MAP) -> '"
+                            + attribute.replace("'", "''") + "', and convert it if need be",
+                    position);
+        }
     }
 
     /** The declared column that a member is, or null. */

@@ -1,6 +1,7 @@
 package io.partita.planner.model.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.planner.QueryEngine;
 import io.partita.planner.model.session.Execution;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An undo is warned of former columns, whatever the clock of the altering client says. */
+/** An undo refuses converted columns, whatever the clock of the altering client says. */
 class AlteredColumnsTest {
     private static final String DELETE = "DELETE FROM goods WHERE id = 1";
     private static final String UNDO = "INSERT INTO goods SELECT VALUE old FROM CHANGES(goods) WHERE kind = 'REMOVE'";
@@ -30,8 +31,9 @@ class AlteredColumnsTest {
             run(bench, 0, "ALTER TABLE goods RENAME COLUMN price TO euros");
             run(bench, days, "ALTER TABLE goods ALTER COLUMN units TYPE NUMBER USING units * 100");
 
-            assertThat(run(bench, 0, "ALTER TABLE goods SET (stream = 'off')", UNDO))
-                    .contains("\"price\" of table \"goods\" was renamed", "\"units\" of table \"goods\" was converted");
+            assertThatThrownBy(() -> run(bench, 0, "ALTER TABLE goods SET (stream = 'off')", UNDO))
+                    .hasMessageContaining("other values of \"units\"");
+            run(bench, 0, "INSERT INTO goods SELECT old.id, old.euros, 0 FROM CHANGES(goods) WHERE kind = 'REMOVE'");
             assertThat(run(bench, 0, "ALTER TABLE goods SET (stream = 'old')", DELETE, UNDO))
                     .doesNotContain(Execution.Warning.FORMER_COLUMN);
         }

@@ -5,7 +5,6 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.packed.UnpackedKey;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.planner.model.catalog.AlteredColumns;
-import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
@@ -114,7 +113,7 @@ final class ChangeRows {
         if (item == null) {
             return AttributeValue.nullValue();
         }
-        Map<String, AttributeValue> attributes = Hidden.without(item.attributes());
+        Map<String, AttributeValue> attributes = withCurrentNames(Hidden.without(item.attributes()));
         for (String name : attributes.keySet()) {
             if (seen.size() < MOST_NAMES && seen.add(name) && table.column(name).isEmpty()) {
                 execution.withdraw(members.unknown(name));
@@ -127,16 +126,24 @@ final class ChangeRows {
         return AttributeValue.of(attributes);
     }
 
+    private Map<String, AttributeValue> withCurrentNames(Map<String, AttributeValue> recorded) {
+        if (altered.successors().isEmpty()) {
+            return recorded;
+        }
+        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
+        recorded.forEach((name, value) -> {
+            String current = altered.currentName(table, name);
+            attributes.put(recorded.containsKey(current) ? name : current, value);
+        });
+        return attributes;
+    }
+
     private Warning formerColumn(String name) {
-        String path = "old." + DefinitionText.name(name);
         return new Warning(
                 Warning.FORMER_COLUMN,
-                table.column(name).isEmpty()
-                        ? "column \"" + name + "\" of table \"" + table.name()
-                                + "\" was renamed or dropped, and earlier changes still have it; to write them back, list the columns, and read it as "
-                                + path
-                        : "column \"" + name + "\" of table \"" + table.name()
-                                + "\" was converted or replaced, and earlier changes have its former values; to write them back, list the columns, and convert "
-                                + path);
+                "column \"" + name + "\" of table \"" + table.name()
+                        + (table.column(name).isEmpty()
+                                ? "\" is gone, and earlier changes still show it"
+                                : "\" was converted or replaced, and each change shows the value of its time"));
     }
 }

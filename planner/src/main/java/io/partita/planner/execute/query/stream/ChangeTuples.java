@@ -111,7 +111,7 @@ public final class ChangeTuples implements Cursor<Row> {
                 return rows.of(record);
             } else if (merge.isOver()) {
                 if (!merge.isProvedComplete()) {
-                    context.execution().warn(unprovedEnd());
+                    endWithoutProof();
                 }
                 return null;
             }
@@ -120,13 +120,21 @@ public final class ChangeTuples implements Cursor<Row> {
         }
     }
 
-    private Warning unprovedEnd() {
-        return new Warning(
-                Warning.UNPROVED_END,
-                "changes of table \"" + table
-                        + "\" may be missing: this endpoint does not show where an open shard ends, so the query stops after "
-                        + ShardCursor.MOST_EMPTY_PAGES
-                        + " empty pages. SINCE with FOLLOW reads on, and a stream that is off is read to its end");
+    /** A query may lag behind a stream, as any reader of it does. A write would do only a part of its work. */
+    private void endWithoutProof() {
+        String cause = "this endpoint does not show where an open shard of \"" + table
+                + "\" ends, and has answered with " + ShardCursor.MOST_EMPTY_PAGES + " empty pages";
+        if (context.isOfWrite()) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_STATE,
+                    cause + ", so the write could miss changes; add LIMIT with the number of rows that you expect");
+        }
+        context.execution()
+                .warn(
+                        new Warning(
+                                Warning.UNPROVED_END,
+                                cause
+                                        + ", so later changes may follow; SINCE with FOLLOW reads on, and a stream that is off is read to its end"));
     }
 
     @Override

@@ -207,7 +207,9 @@ public final class TableChanges {
                 context.catalog().isOnEngine()
                         ? FilledColumns.record(before.definition(), marked, plan.keptColumns(), rows::fills)
                         : ColumnTags.fit(marked.columns(), marked.tags()) ? marked : planned,
-                rows.altered());
+                rows.altered(),
+                plan.keptColumns(),
+                rows.computed().keySet());
         if (new OnlineRenaming(settling, plan, after).tryRun(whenHeld)) {
             return;
         } else if (RowRewrite.movesRows(

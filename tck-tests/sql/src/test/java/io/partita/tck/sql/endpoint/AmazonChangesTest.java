@@ -75,6 +75,20 @@ class AmazonChangesTest {
     }
 
     @Test
+    void aWriteFailsUnlessItHasAllItsRows() throws SQLException {
+        shards.open("a").insert(1).emptyPages(250).insert(2);
+        statement.execute("CREATE TABLE saved (id INT PRIMARY KEY)");
+        String copy = "INSERT INTO saved SELECT keys.id FROM CHANGES(orders)";
+        for (String write :
+                List.of(copy, copy + " LIMIT 2", "CREATE TABLE other AS SELECT keys.id FROM CHANGES(orders)")) {
+            assertThatThrownBy(() -> statement.execute(write), write)
+                    .hasMessageContaining("could miss changes; add LIMIT");
+        }
+        assertThat(run(connection, "SELECT id FROM saved")).isEmpty();
+        assertThat(statement.executeUpdate(copy + " LIMIT 1")).isOne();
+    }
+
+    @Test
     void aLaterChangeProvesTheEnd() throws SQLException {
         RollingShards.Shard shard = shards.open("a").insert(1).emptyPages(250).insert(2);
         atTheFirstPage(() -> shard.insert(3));
