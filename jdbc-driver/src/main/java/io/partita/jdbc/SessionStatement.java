@@ -23,6 +23,7 @@ import io.partita.jdbc.statement.Warnings;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.query.HiddenAttributes;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -525,8 +526,10 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             }
             CopyLoad.requireText(copy.format());
             try {
-                return new CopyOutput(copy.format(), data)
+                long count = new CopyOutput(copy.format(), data)
                         .write(rows(prepared(copy.query(), KeyColumns.NONE).query(), NO_PARAMETERS, begun));
+                HiddenAttributes.requireNone(begun);
+                return count;
             } finally {
                 dropResults();
             }

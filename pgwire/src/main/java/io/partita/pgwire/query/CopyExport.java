@@ -9,6 +9,7 @@ import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.value.CopiedColumn;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.query.HiddenAttributes;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.CopyFormat;
@@ -35,6 +36,7 @@ record CopyExport(RowCursor rows, List<ResultField> fields, Execution execution,
             long count = copy.format().isBinary()
                     ? export.binary(session.shapes().ofCopy(rows.columns()))
                     : export.lines(copy.format());
+            HiddenAttributes.requireNone(execution);
             session.out().signal(ServerMessage.COPY_DONE);
             return count;
         } catch (IOException impossible) {

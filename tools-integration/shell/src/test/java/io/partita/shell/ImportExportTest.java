@@ -1,7 +1,9 @@
 package io.partita.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.jdbc.PartitaStatement;
 import io.partita.shell.session.DatabaseAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +17,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -260,6 +264,36 @@ class ImportExportTest {
                 .isEqualTo("v\r\n2\r\n");
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files).hasSize(2);
+        }
+    }
+
+    @Test
+    void exportsRareAttributesOfAQueryOrFails() throws Exception {
+        execute("CREATE TABLE things (id NUMBER PARTITION KEY, unused STRING)");
+        execute("INSERT INTO things (id, v) SELECT n, 1 FROM generate_series(1, 3000) g (n)");
+        Matcher last = Pattern.compile("\"id\":(\\d+)").matcher(items("things").get(2_999));
+        assertThat(last.find()).isTrue();
+        execute("UPDATE things SET rare = 7 WHERE id = " + last.group(1));
+        Path file = directory.resolve("out.csv");
+
+        assertThat(run("export", "--url", url, "--query", "SELECT *, 1 AS one FROM things", "--output", file))
+                .isEqualTo(1);
+        assertThat(errors.toString()).contains("the export is incomplete", "\"rare\"");
+        assertThat(file).doesNotExist();
+        assertThatThrownBy(() -> copyOut("COPY things TO STDOUT")).hasMessageContaining("the copy is incomplete");
+
+        assertThat(run("export", "--url", url, "--query", "SELECT * FROM things WHERE v = 1", "--output", file))
+                .isZero();
+        assertThat(Files.readAllLines(file))
+                .hasSize(3_001)
+                .startsWith("id,unused,v,rare")
+                .contains(last.group(1) + ",,1,7");
+    }
+
+    private void copyOut(String sql) throws SQLException {
+        try (Connection connection = DatabaseAddress.of(url, Map.of()).connect();
+                Statement statement = connection.createStatement()) {
+            statement.unwrap(PartitaStatement.class).copyOut(sql, new StringWriter());
         }
     }
 

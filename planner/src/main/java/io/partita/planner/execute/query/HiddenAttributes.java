@@ -1,6 +1,8 @@
 package io.partita.planner.execute.query;
 
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
@@ -19,6 +21,19 @@ public final class HiddenAttributes {
     public HiddenAttributes(List<ColumnDescription> columns, Execution execution) {
         columns.forEach(column -> shown.add(column.label()));
         this.execution = execution;
+    }
+
+    /**
+     * Fails a statement that copies rows, if it has left attributes out.
+     *
+     * @throws QueryException UNKNOWN_COLUMN
+     */
+    public static void requireNone(Execution execution) {
+        for (Warning warning : execution.warnings()) {
+            if (warning.sqlState().equals(Warning.HIDDEN_ATTRIBUTE)) {
+                throw new QueryException(QueryErrorCode.UNKNOWN_COLUMN, "the copy is incomplete: " + warning.message());
+            }
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // Items of one shape share their names.

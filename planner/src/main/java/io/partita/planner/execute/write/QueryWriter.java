@@ -2,6 +2,7 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.query.HiddenAttributes;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
@@ -35,6 +36,7 @@ final class QueryWriter {
                         write(row, chunks);
                     }
                 }
+                HiddenAttributes.requireNone(context.execution());
                 writer.numbers().flush();
                 Written all = chunks.finish();
                 upserted.check();

@@ -11,10 +11,14 @@ import io.partita.shell.source.FileForm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,11 +32,15 @@ import org.jspecify.annotations.Nullable;
 public final class Exporter {
     private static final int ROWS_BETWEEN_CHECKS = 1000;
 
+    /** The SQLSTATE of the warning that the columns of a star lack an attribute. */
+    private static final String LEFT_OUT = "01P02";
+
     private final Connection connection;
     private final PrintWriter output;
     private final Progress progress;
     private final CsvPrinter printer;
     private final CsvLosses losses = new CsvLosses();
+    private final Set<String> noted = new HashSet<>();
     private long expectedRows = -1;
     private long rows;
 
@@ -53,8 +61,13 @@ public final class Exporter {
      * @return how many there were
      */
     public long query(String sql, FileForm form) throws SQLException, IOException {
-        ItemQuery items =
-                form == FileForm.CSV ? null : ItemQuery.of(sql, connection).orElse(null);
+        ItemQuery items = ItemQuery.of(sql, connection).orElse(null);
+        if (form == FileForm.CSV && items != null) {
+            if (!items.sql().equals(sql)) {
+                return items(items.table(), items.sql(), form, labels(sql));
+            }
+            items = null;
+        }
         ConvertedValues converted = items == null ? null : new ConvertedValues(connection, items.table());
         try (Statement statement = connection.createStatement();
                 StatementWarnings warnings = new StatementWarnings(statement, progress::note)) {
@@ -64,9 +77,31 @@ public final class Exporter {
             } else {
                 writeItems(result, form, converted);
             }
+            requireAllAttributes(statement.getWarnings());
+            requireAllAttributes(result.getWarnings());
         }
         finish();
         return rows;
+    }
+
+    /** The columns that a query has before it runs. */
+    private List<String> labels(String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            ResultSetMetaData columns = statement.getMetaData();
+            List<String> labels = new ArrayList<>();
+            for (int i = 1; columns != null && i <= columns.getColumnCount(); i++) {
+                labels.add(columns.getColumnLabel(i));
+            }
+            return labels;
+        }
+    }
+
+    private static void requireAllAttributes(@Nullable SQLWarning first) throws IOException {
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            if (LEFT_OUT.equals(warning.getSQLState())) {
+                throw new IOException("the export is incomplete: " + warning.getMessage());
+            }
+        }
     }
 
     private void writeRecords(ResultSet result) throws SQLException, IOException {
@@ -125,13 +160,18 @@ public final class Exporter {
 
     /** Like {@link #table}, for the whole items that a {@code SELECT VALUE} finds in the table. */
     public long items(String table, String sql, FileForm form) throws SQLException, IOException {
+        return items(table, sql, form, List.of());
+    }
+
+    /** @param first the columns with which the header of CSV begins */
+    private long items(String table, String sql, FileForm form, List<String> first) throws SQLException, IOException {
         JsonColumns json =
                 form == FileForm.DYNAMODB_JSON ? new JsonColumns(Set.of()) : JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
             ConvertedValues converted = new ConvertedValues(connection, table);
             forEachItem(sql, item -> write(json.withNulls(item), form, converted.in(item)));
         } else {
-            List<String> columns = attributes(table, sql);
+            List<String> columns = attributes(table, sql, first);
             printer.columns(columns);
             forEachItem(sql, stored -> {
                 Map<?, ?> item = json.withNulls(stored);
@@ -156,15 +196,23 @@ public final class Exporter {
 
     private void forEachItem(String sql, ItemAction action) throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
+                StatementWarnings warnings = new StatementWarnings(statement, this::noteOnce)) {
+            ResultSet result = warnings.watch(statement.executeQuery(sql));
             while (result.next()) {
                 action.accept(result.getObject(1, Map.class));
             }
         }
     }
 
-    private List<String> attributes(String table, String sql) throws SQLException, IOException {
-        Set<String> names = new LinkedHashSet<>();
+    /** CSV runs its query twice. */
+    private void noteOnce(String warning) {
+        if (noted.add(warning)) {
+            progress.note(warning);
+        }
+    }
+
+    private List<String> attributes(String table, String sql, List<String> first) throws SQLException, IOException {
+        Set<String> names = new LinkedHashSet<>(first);
         TableKey.of(connection, table).ifPresent(key -> names.addAll(key.declared()));
         forEachItem(sql, item -> item.keySet().forEach(name -> names.add(String.valueOf(name))));
         return List.copyOf(names);

@@ -13,6 +13,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.execute.query.HiddenAttributes;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
@@ -336,6 +337,7 @@ public final class TableChanges {
                 Item stored = ItemEncoding.withBytes(table.rowRules().complete(item));
                 chunks.add(stored, stored.sizeBytes());
             }
+            HiddenAttributes.requireNone(context.execution());
             chunks.flush();
         }
     }

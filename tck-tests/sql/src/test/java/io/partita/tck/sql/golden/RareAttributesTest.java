@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,27 @@ class RareAttributesTest {
                         .as(query)
                         .contains("4");
             }
+        }
+    }
+
+    @Test
+    void aCopyThatLacksThemFails() throws SQLException {
+        try (Session session = new Session(false)) {
+            String id = fill(session);
+            session.run("CREATE TABLE archive (id NUMBER PARTITION KEY)");
+            session.run("UPDATE orders SET totals = {'net': 1}");
+            session.run("UPDATE orders SET totals.tax = 2 WHERE id = " + id);
+            for (String copy : List.of(
+                    "INSERT INTO archive SELECT id, totals.* FROM orders",
+                    "CREATE TABLE flat AS SELECT id, totals.* FROM orders",
+                    "INSERT INTO archive (id, a, b) SELECT * FROM orders")) {
+                assertThatThrownBy(() -> session.run(copy), copy).hasMessageContaining("the copy is incomplete");
+            }
+            assertThat(session.rows("SELECT COUNT(*) FROM archive")).containsExactly("0");
+            assertThatThrownBy(() -> session.run("SELECT * FROM flat")).hasMessageContaining("no table");
+            // The star of an earlier statement in a block does not count.
+            session.run(
+                    "DO $$ DECLARE r RECORD; BEGIN FOR r IN SELECT * FROM orders LOOP NULL; END LOOP; UPSERT INTO archive (id) SELECT 1; END $$");
         }
     }
 
