@@ -479,6 +479,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.ENDPOINT);
     }
 
+    public void setStreamsEndpoint(@Nullable String value) {
+        put(properties, ConnectionProperty.STREAMS_ENDPOINT, value);
+    }
+
+    public String getStreamsEndpoint() {
+        return get(ConnectionProperty.STREAMS_ENDPOINT);
+    }
+
+    public void setSearchEndpoint(@Nullable String value) {
+        put(properties, ConnectionProperty.SEARCH_ENDPOINT, value);
+    }
+
+    public String getSearchEndpoint() {
+        return get(ConnectionProperty.SEARCH_ENDPOINT);
+    }
+
     public void setTls(boolean value) {
         put(properties, ConnectionProperty.TLS, String.valueOf(value));
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.endpoint.Patience;
 import io.partita.engine.api.endpoint.Secret;
+import io.partita.engine.api.endpoint.ServiceAddresses;
 import io.partita.engine.api.endpoint.Transport;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
@@ -56,7 +57,7 @@ final class EndpointTargets {
     static StoreTarget.Endpoint service(String place, ConnectionSettings settings) throws SQLException {
         String region = optionalText(settings, ConnectionProperty.REGION);
         String override = optionalText(settings, ConnectionProperty.ENDPOINT);
-        List<URI> addresses = override == null ? List.of() : List.of(uri(override));
+        List<URI> addresses = override == null ? List.of() : List.of(uri(override, ConnectionProperty.ENDPOINT));
         if (REGION.matcher(place).matches()) {
             region = place;
         } else if (!place.isEmpty()) {
@@ -80,7 +81,13 @@ final class EndpointTargets {
                 (int) settings.number(ConnectionProperty.RETRIES) + 1);
         return new StoreTarget.Endpoint(new StoreLocation.Endpoint(
                 addresses,
-                new EndpointOptions(withCode(credentials, settings), region, transport, patience, cluster),
+                new EndpointOptions(
+                        withCode(credentials, settings),
+                        region,
+                        transport,
+                        patience,
+                        cluster,
+                        cluster == null ? services(settings) : ServiceAddresses.NONE),
                 settings.prefix()));
     }
 
@@ -102,7 +109,15 @@ final class EndpointTargets {
                 + (host.contains("@") ? "; user and password are properties: ?user=...&password=..." : ""));
     }
 
-    private static URI uri(String text) throws SQLException {
+    private static ServiceAddresses services(ConnectionSettings settings) throws SQLException {
+        String streams = optionalText(settings, ConnectionProperty.STREAMS_ENDPOINT);
+        String search = optionalText(settings, ConnectionProperty.SEARCH_ENDPOINT);
+        return new ServiceAddresses(
+                streams == null ? null : uri(streams, ConnectionProperty.STREAMS_ENDPOINT),
+                search == null ? null : uri(search, ConnectionProperty.SEARCH_ENDPOINT));
+    }
+
+    private static URI uri(String text, ConnectionProperty property) throws SQLException {
         try {
             URI address = URI.create(text);
             boolean http = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
@@ -112,7 +127,7 @@ final class EndpointTargets {
         } catch (IllegalArgumentException malformed) {
             // Said below.
         }
-        throw refused("the property endpoint is not an address like https://host:port");
+        throw refused("the property " + property.propertyName() + " is not an address like https://host:port");
     }
 
     private static Credentials credentials(ConnectionSettings settings, Credentials otherwise) throws SQLException {

@@ -175,12 +175,17 @@ public final class NodeClients {
                 && !HttpClients.hasProxy(options, address);
 
         SdkHttpClient way = isDirect ? new PooledClient(pool, address) : http;
+        URI streams = options.services().streams();
+        URI search = options.services().search();
         return new NodeClient(
                 name,
                 address,
                 client(DynamoDbClient.builder(), address, way),
                 isDirect ? new DirectClient(pool, address, signer) : null,
-                new StreamsClient(() -> client(DynamoDbStreamsClient.builder(), address, way)),
+                new LazyClient<>(() -> streams == null
+                        ? client(DynamoDbStreamsClient.builder(), address, way)
+                        : client(DynamoDbStreamsClient.builder(), streams, http)),
+                search == null ? null : new LazyClient<>(() -> client(DynamoDbClient.builder(), search, http)),
                 new NodeLiveness(nanoTime, this::onRequest));
     }
 

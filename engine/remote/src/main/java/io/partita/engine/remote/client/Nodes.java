@@ -204,8 +204,33 @@ public final class Nodes implements AutoCloseable {
     /** Makes a call to the service of streams, all of which only read. */
     public <T> T callStreams(Function<DynamoDbStreamsClient, T> call) {
         // No table has this name.
-        return new RetriedCall(new RetryBudgets.Scope("/streams", CallEffect.READ), Duration.ZERO)
-                .make(node -> call.apply(node.streams().get()));
+        return callService(
+                "/streams", "streamsEndpoint", node -> call.apply(node.streams().get()));
+    }
+
+    /** Makes a vector search in a table. */
+    public <T> T callSearch(String table, Function<DynamoDbClient, T> call) {
+        return Bills.of(callService(
+                table,
+                "searchEndpoint",
+                node -> call.apply(
+                        node.search() == null ? node.client() : node.search().get())));
+    }
+
+    /** @param property gives the service an address of its own */
+    private <T> T callService(String resource, String property, Function<NodeClient, T> call) {
+        try {
+            return new RetriedCall(new RetryBudgets.Scope(resource, CallEffect.READ), Duration.ZERO).make(call);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED || discovery != null) {
+                throw failure;
+            }
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    failure.getMessage() + "; if this service has an address of its own, give it in the property "
+                            + property,
+                    failure);
+        }
     }
 
     /** Makes a read of the first contact. If nodes are silent and no other answers, it asks again and waits longer. */

@@ -6,7 +6,6 @@ import io.partita.engine.api.item.Vectors;
 import io.partita.engine.api.request.SearchRequest;
 import io.partita.engine.api.request.SearchResponse;
 import io.partita.engine.api.validation.SearchValidation;
-import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.expression.ExpressionWriter;
 import io.partita.engine.remote.value.EngineValues;
@@ -36,8 +35,7 @@ public record RemoteSearches(Nodes nodes) {
                 .expressionAttributeValues(expressions.values())
                 .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
                 .build();
-        SearchVectorsResponse answer =
-                nodes.call(CallEffect.READ, request.table(), client -> client.searchVectors(wire));
+        SearchVectorsResponse answer = nodes.callSearch(request.table(), client -> client.searchVectors(wire));
         Double bytes = answer.consumedCapacity() == null
                 ? null
                 : answer.consumedCapacity().vectorSearchRequestBytes();
