@@ -68,7 +68,7 @@ public final class Descriptions {
             indexes.put(
                     index.indexName(),
                     new IndexDescription(
-                            status(index.indexStatusAsString()), size(index.itemCount(), index.indexSizeBytes())));
+                            status(WireVectorIndexes.status(index)), size(index.itemCount(), index.indexSizeBytes())));
         }
         return new TableDescription(
                 definition,
@@ -223,7 +223,7 @@ public final class Descriptions {
                 .append(definition);
         wire.globalSecondaryIndexes()
                 .forEach(index -> all.append(index.indexName()).append(index.indexStatusAsString()));
-        wire.vectorIndexes().forEach(index -> all.append(index.indexName()).append(index.indexStatusAsString()));
+        wire.vectorIndexes().forEach(index -> all.append(index.indexName()).append(WireVectorIndexes.status(index)));
         long version = 0xcbf29ce484222325L;
         for (int i = 0; i < all.length(); i++) {
             version = (version ^ all.charAt(i)) * 0x100000001b3L;

@@ -31,6 +31,12 @@ final class WireVectorIndexes {
                 && wire.distanceFunction() != VectorDistanceFunction.UNKNOWN_TO_SDK_VERSION;
     }
 
+    /** Amazon may call an index ACTIVE while it still fills, and then refuses to search it. */
+    static String status(VectorIndexDescription wire) {
+        String status = wire.indexStatusAsString();
+        return "ACTIVE".equals(status) && Boolean.TRUE.equals(wire.backfilling()) ? "CREATING" : status;
+    }
+
     static VectorIndex of(VectorIndexDescription wire, Map<String, AttributeType> types) {
         Map<Boolean, List<KeyAttribute>> byIsKey = wire.searchSchema().stream()
                 .collect(Collectors.partitioningBy(

@@ -20,6 +20,7 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SearchSettings;
 import io.partita.planner.model.type.VectorValues;
 import java.math.BigDecimal;
@@ -73,6 +74,10 @@ final class NearestReader {
         if (rows <= 0 || condition.equals(SearchConditions.NEVER)) {
             return Cursor.empty();
         }
+        return nearest(vector, rows, condition);
+    }
+
+    private Cursor<Item> nearest(float[] vector, int rows, Condition condition) {
         // One more row shows whether the last distance is shared with rows that the next term of the order may prefer.
         int first = Math.min(SearchRequest.MAX_RESULTS, path.hasTieBreaker() ? rows + 1 : rows);
         for (int limit = first; ; limit = SearchRequest.MAX_RESULTS) {
@@ -80,7 +85,12 @@ final class NearestReader {
             try {
                 found = search(vector, limit, condition);
             } catch (StoreException failure) {
-                return exactAfter(failure);
+                Condition simpler = SearchConditions.equalities(condition);
+                if (failure.code() != ErrorCode.VALIDATION || simpler.equals(condition)) {
+                    return exactAfter(failure);
+                }
+                warn("searches by its equalities alone", failure);
+                return nearest(vector, rows, simpler);
             }
             Cursor<Item> items = itemsOf(found, vector, rows, limit);
             if (items != null) {
@@ -111,11 +121,24 @@ final class NearestReader {
         if (!isDenied && failure.code() != ErrorCode.VALIDATION && failure.code() != ErrorCode.NOT_SUPPORTED) {
             throw QueryException.of(failure);
         }
+        // A transaction that may not search fails without a cause, because it has asked no endpoint.
+        if (!isDenied && (failure.code() == ErrorCode.VALIDATION || failure.getCause() != null)) {
+            warn("compares all rows", failure);
+        }
         try {
             return exact();
         } catch (QueryException refusal) {
             throw isDenied ? QueryException.of(failure) : refusal;
         }
+    }
+
+    private void warn(String instead, StoreException refusal) {
+        read.context()
+                .execution()
+                .warn(new Execution.Warning(
+                        Execution.Warning.PLAIN_PLAN,
+                        "the query " + instead + ", because the search of the index \""
+                                + path.index().name() + "\" was refused: " + refusal.getMessage()));
     }
 
     /** Returns null if a nearer row than one of these may be missing, or more rows. */
@@ -157,7 +180,7 @@ final class NearestReader {
             return null;
         }
         return items.size() < rows && path.table().description().size().items() <= SMALL_TABLE
-                ? exactOr(items)
+                ? ofSmallTableOr(items)
                 : Cursor.of(items);
     }
 
@@ -198,14 +221,40 @@ final class NearestReader {
         return TableReader.open(read.access().by(path.exact()), read.context(), read.demand());
     }
 
-    private Cursor<Item> exactOr(List<Item> found) {
-        try {
-            return exact();
-        } catch (QueryException failure) {
-            if (failure.code() == QueryErrorCode.SCAN_REFUSED || failure.isDenial()) {
-                return Cursor.of(found);
+    /**
+     * All rows that qualify if there are few to look at, and otherwise those that were found. Amazon counts the items of a table only every
+     * six hours, so a table that seems small may be of any size.
+     */
+    private Cursor<Item> ofSmallTableOr(List<Item> found) {
+        TableAccess exact = read.access().by(path.exact());
+        TableAccess unfiltered = new TableAccess(
+                exact.path(),
+                null,
+                null,
+                ReadPaths.filteredHere(path.table(), exact).paths(),
+                exact.consistent(),
+                exact.estimate(),
+                List.of(),
+                List.of(),
+                exact.hints());
+        ReadContext context = read.context().again(read.context().state());
+        List<Item> rows = new ArrayList<>();
+        try (Cursor<Item> items = TableReader.open(unfiltered, context, new Demand(SMALL_TABLE + 1, false, false))) {
+            for (int seen = 0; seen <= SMALL_TABLE; seen++) {
+                Item item = items.next();
+                if (item == null) {
+                    return Cursor.of(rows);
+                } else if (read.isTrue(exact.filter(), item) && read.isTrue(exact.remainder(), item)) {
+                    rows.add(item);
+                }
             }
-            throw failure;
+        } catch (QueryException failure) {
+            if (failure.code() != QueryErrorCode.SCAN_REFUSED
+                    && failure.code() != QueryErrorCode.BUDGET_EXCEEDED
+                    && !failure.isDenial()) {
+                throw failure;
+            }
         }
+        return Cursor.of(found);
     }
 }

@@ -22,6 +22,20 @@ record SearchConditions(VectorIndex index) {
         return new SearchConditions(index).of(filter, false);
     }
 
+    /** The equalities that a condition requires. Some accounts at Amazon take no other tests in a search. */
+    static Condition equalities(Condition condition) {
+        if (condition instanceof Condition.And and) {
+            List<Condition> parts = and.conditions().stream()
+                    .map(SearchConditions::equalities)
+                    .filter(each -> !each.equals(ALWAYS))
+                    .toList();
+            return parts.size() == 1 ? parts.get(0) : new Condition.And(parts);
+        }
+        return condition instanceof Condition.Comparison test && test.comparator() == Condition.Comparator.EQUAL
+                ? condition
+                : ALWAYS;
+    }
+
     /** @param isNegated whether the negation of the filter is wanted */
     private Condition of(Condition filter, boolean isNegated) {
         if (filter instanceof Condition.Not not) {
