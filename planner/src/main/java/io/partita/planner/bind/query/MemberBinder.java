@@ -25,10 +25,9 @@ record MemberBinder(Binding binding, Function<Scalar.Column, ColumnDescription> 
         if (members == null || !(steps.get(0) instanceof NameStep first)) {
             return steps;
         }
-        String attribute = of(members).resolve(first.name(), binding.names(), binding.warnings()::add);
-        if (binding.views().reads().isOfWrite()) {
-            of(members).requireCertain(attribute, first.name().position());
-        }
+        String attribute = binding.views().reads().isOfWrite()
+                ? of(members).resolveInWrite(first.name(), binding.names())
+                : of(members).resolve(first.name(), binding.names(), binding.warnings()::add);
         List<PathStep> resolved = new ArrayList<>(steps);
         resolved.set(
                 0, new NameStep(new Identifier(attribute, true, first.name().position()), first.position()));

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * {@code 1798450000123 net@0020total note price note= price=cents}.
  *
  * @param names as they were before
- * @param successors the current name of a former one, or an empty text if its column is gone. It lacks a name that has had several meanings,
- *     and those that release 0.6.0 or an earlier one has recorded
+ * @param successors the current name of a former one, or an empty text if its column is gone or it has had several meanings.
+ *     It lacks the names that release 0.6.0 or an earlier one has recorded
  * @param isEveryColumn whether the names were too many for a tag
  */
 public record AlteredColumns(Set<String> names, Map<String, String> successors, boolean isEveryColumn) {
@@ -78,7 +78,7 @@ public record AlteredColumns(Set<String> names, Map<String, String> successors, 
                 }
             } else {
                 // The name has had two meanings, so the columns that they have become are uncertain.
-                Stream.of(successors.remove(name), next)
+                Stream.of(successors.put(name, ""), next)
                         .filter(column -> column != null && !column.isEmpty())
                         .forEach(names::add);
             }

@@ -43,6 +43,36 @@ public record ChangeMembers(SqlTable table, boolean isKey) {
     }
 
     /**
+     * The same in a write, which would store NULL for a misspelt name.
+     *
+     * @throws QueryException UNKNOWN_COLUMN, or as {@link #requireCertain} does
+     */
+    public String resolveInWrite(Identifier name, StatementNames names) {
+        String attribute = resolve(name, names, unknown -> {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_COLUMN,
+                    isKey
+                            ? unknown.message()
+                            : "table \"" + table.name() + "\" has no column \"" + name.text() + "\""
+                                    + nearest(name.text()) + "; if earlier changes have it, read it as in "
+                                    + asRecorded(name.text()),
+                    name.position());
+        });
+        requireCertain(attribute, name.position());
+        return attribute;
+    }
+
+    private static String asRecorded(String attribute) {
+        return "CAST(old AS MAP) -> '" + attribute.replace("'", "''") + "'";
+    }
+
+    private String nearest(String name) {
+        return Misspellings.nearest(name, known())
+                .map(nearest -> "; the nearest name is \"" + nearest + "\"")
+                .orElse("");
+    }
+
+    /**
      * Refuses to let a write take a member for the column of its name, if ALTER TABLE has changed what that name means.
      *
      * @throws QueryException WRONG_STATE
@@ -56,8 +86,8 @@ public record ChangeMembers(SqlTable table, boolean isKey) {
                     "table \"" + table.name()
                             + "\" was altered after its stream began, so earlier changes may have other values of \""
                             + attribute
-                            + "\", or another name for it; list the columns, read this one as it was recorded, as in CAST(old AS MAP) -> '"
-                            + attribute.replace("'", "''") + "', and convert it if need be",
+                            + "\", or another name for it; list the columns, read this one as it was recorded, as in "
+                            + asRecorded(attribute) + ", and convert it if need be",
                     position);
         }
     }
@@ -85,9 +115,6 @@ public record ChangeMembers(SqlTable table, boolean isKey) {
                         ? "the keys of table \"" + table.name() + "\" have no \"" + name + "\", only "
                                 + String.join(", ", known())
                         : "table \"" + table.name() + "\" has no column \"" + name
-                                + "\", and no change that was read has it"
-                                + Misspellings.nearest(name, known())
-                                        .map(nearest -> "; the nearest name is \"" + nearest + "\"")
-                                        .orElse(""));
+                                + "\", and no change that was read has it" + nearest(name));
     }
 }
