@@ -182,11 +182,6 @@ public final class DirectConnection implements AutoCloseable {
         transactions.warnOfRollback(execution);
     }
 
-    /** Commits and changes the mode within a block, whose settings stay. */
-    public void setAutoCommitInBlock(boolean autoCommit) throws SQLException {
-        transactions.setAutoCommitInBlock(autoCommit);
-    }
-
     /** The modes of the transaction in progress, for {@link #setTransaction}. */
     public Plan.Transacting modes() {
         return transactions.modes();

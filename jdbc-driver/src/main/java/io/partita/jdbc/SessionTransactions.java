@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.planner.LostValues;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.TemporaryTables;
@@ -31,6 +32,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -305,6 +307,14 @@ final class SessionTransactions {
             }
             open.transaction().admit(execution);
         }
+        Optional<String> loss =
+                isInBlock ? execution.apply(() -> new LostValues(engine).of(query.lastPlan())) : Optional.empty();
+        if (loss.isPresent()) {
+            throw SqlErrors.of(
+                    SqlState.TRANSACTION_IN_PROGRESS,
+                    "here nothing can undo a definition, and this one would " + loss.get()
+                            + "; end the transaction, and send the statement by itself, with autocommit");
+        }
         T result = definition.get();
         if (isInBlock) {
             lasting.noteDefinition(query);
@@ -498,15 +508,14 @@ final class SessionTransactions {
     /** Commits what there is to commit. Whatever comes of it, the transaction is over. */
     void commit() throws SQLException {
         try {
-            commit(true);
+            commitCurrent();
         } finally {
             temporaryTables.endTransaction();
         }
         lasting.endBlock();
     }
 
-    /** @param endsBlock false if the settings of the transaction go on to the next one */
-    private void commit(boolean endsBlock) throws SQLException {
+    private void commitCurrent() throws SQLException {
         boolean isCommitted = false;
         lock.lock();
         try {
@@ -535,9 +544,7 @@ final class SessionTransactions {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         } finally {
-            if (endsBlock) {
-                settings.endTransaction(isCommitted, options);
-            }
+            settings.endTransaction(isCommitted, options);
             lock.unlock();
         }
     }
@@ -626,12 +633,6 @@ final class SessionTransactions {
             commit();
             autoCommit = newAutoCommit;
         }
-    }
-
-    /** Commits and changes the mode within a block, whose settings stay. */
-    void setAutoCommitInBlock(boolean newAutoCommit) throws SQLException {
-        commit(false);
-        autoCommit = newAutoCommit;
     }
 
     /** Whether a transaction is in progress, be it by BEGIN or because there is no autocommit. */

@@ -82,7 +82,7 @@ public final class CopyLoad {
     /** Loads the rows, and returns their number. */
     public long run(Reader data) throws SQLException {
         requireText(plan.format());
-        return run(new CopyReader(data, plan.format(), plan.columns()), isLarge -> {});
+        return run(new CopyReader(data, plan.format(), plan.columns()), () -> {});
     }
 
     /** Refuses the binary format, which a reader or writer of characters cannot carry. */
@@ -98,8 +98,7 @@ public final class CopyLoad {
     /** What a caller does after the last line, before any row is committed. */
     @FunctionalInterface
     public interface BeforeWriting {
-        /** Gets whether the rows may be too many for one transaction. */
-        void prepare(boolean isLarge) throws SQLException;
+        void prepare() throws SQLException;
     }
 
     /** The same for any format, with a step after the last line. */
@@ -120,8 +119,7 @@ public final class CopyLoad {
                 }
                 return rowsRead;
             }
-            step.prepare(rows.unpackedBytes() > memory / TRANSACTION_FACTOR
-                    || rows.size() > TransactionLimit.PARTITA.items() / 2);
+            step.prepare();
             if (target.isInTransaction()) {
                 inOpenTransaction(() -> insertAll(insert, rows, null));
             } else if (isWhole) {
@@ -323,7 +321,7 @@ public final class CopyLoad {
                 new WriteBehind<>(thread, Capabilities.WRITES_PER_SYNC, writer)) {
             boolean unused = read(data, insert, Long.MAX_VALUE, entry -> parts.add(entry, bytes(entry)));
             parts.flush();
-            step.prepare(false);
+            step.prepare();
         } catch (FailedWrite carried) {
             throw carried.failure;
         } finally {

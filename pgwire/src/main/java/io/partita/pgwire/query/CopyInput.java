@@ -52,19 +52,14 @@ final class CopyInput extends InputStream {
         announce(ServerMessage.COPY_IN, plan.format(), plan.columns().size(), session.out());
         session.out().flush();
         try {
-            return load.run(rows, isLarge -> {
+            return load.run(rows, () -> {
                 // The client can still fail the COPY after a line that marks the end of the data.
                 while (!input.isDone) {
                     input.receive();
                 }
-                if (isLarge && session.block().hasDefined()) {
-                    session.block().suspend();
-                }
             });
         } catch (SQLException refused) {
             throw Objects.requireNonNullElse(input.failure, refused);
-        } finally {
-            session.block().resume();
         }
     }
 

@@ -195,12 +195,7 @@ final class Portal {
             }
         }
         Outcome outcome = session.connection().execute(query, parameters, execution);
-        if (effect == StatementEffect.DEFINES
-                && !execution
-                        .options()
-                        .allowsDrafts(session.connection().engine().catalog().capabilities())) {
-            session.block().noteDefinition();
-        }
+
         if (outcome instanceof Outcome.Rows result) {
             rows = new PortalRows(result.cursor(), execution, effect == StatementEffect.FOLLOWS);
             if (promised == null) {

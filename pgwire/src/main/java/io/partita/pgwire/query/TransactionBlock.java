@@ -4,7 +4,6 @@ import io.partita.jdbc.DirectConnection;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import java.sql.SQLException;
 
@@ -18,7 +17,6 @@ final class TransactionBlock {
     private final Activity activity;
     private final NamedObjects objects;
     private State state = State.NONE;
-    private boolean hasDefined;
 
     private enum State {
         NONE,
@@ -45,29 +43,6 @@ final class TransactionBlock {
 
     boolean isExplicit() {
         return state == State.EXPLICIT;
-    }
-
-    /** Whether a definition has ended the atomicity of the block. */
-    boolean hasDefined() {
-        return hasDefined;
-    }
-
-    void noteDefinition() {
-        hasDefined = isOpen();
-    }
-
-    /** Commits the writes so far, and lets statements commit by themselves until {@link #resume}. A large COPY after TRUNCATE or CREATE TABLE needs that. */
-    void suspend() throws SQLException {
-        connection.setAutoCommitInBlock(true);
-        activity.warn(
-                Execution.Warning.COMMITTED_FIRST,
-                "a definition has committed part of this transaction, and this large COPY commits too; ROLLBACK will not undo it");
-    }
-
-    void resume() throws SQLException {
-        if (isOpen() && connection.jdbc().getAutoCommit()) {
-            connection.setAutoCommitInBlock(false);
-        }
     }
 
     /** Opens an implicit block, unless the statement can commit by itself, which is cheaper. */
@@ -153,7 +128,7 @@ final class TransactionBlock {
         boolean commits = wantsCommit && !connection.isAborted();
         boolean wasOpen = isOpen();
         state = State.NONE;
-        hasDefined = false;
+
         try {
             objects.endTransaction(commits);
             if (wasOpen && commits) {

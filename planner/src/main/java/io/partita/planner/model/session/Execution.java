@@ -615,7 +615,7 @@ public final class Execution extends CallLimit {
         public static final String HIDDEN_ATTRIBUTE = "01P02";
         /** A load that arrives in parts, or work that is left after a statement has had its effect. */
         public static final String NOT_ATOMIC = "01P03";
-        /** A part of a transaction that no rollback undoes. */
+        /** A rollback has left a definition that removed no value. */
         public static final String COMMITTED_FIRST = "01P05";
         /** COMMIT or ROLLBACK without a transaction. */
         public static final String NOTHING_TO_END = "01P06";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where no rollback undoes a definition, it never commits earlier writes, and a rollback says what stayed. */
+/** Where no rollback undoes a definition, it never commits earlier writes or loses values, and a rollback says what stayed. */
 @Timeout(120)
 class LastingDefinitionsTest {
     private static final String SCHEMA = """
@@ -65,7 +65,48 @@ class LastingDefinitionsTest {
                     .hasMessageContaining("CREATE TABLE more");
             assertThat(client.run("SELECT id FROM bids")).hasSize(2);
             assertThat(client.run("SELECT id FROM more")).isEmpty();
+            checkLosses(client);
         }
+    }
+
+    private static void checkLosses(Client client) throws SQLException {
+        client.script("""
+                CREATE TYPE mood AS ENUM ('ok')
+                ALTER TABLE bids ADD COLUMN mood mood DEFAULT 'ok'""");
+        String before = client.dump();
+        for (String definition : List.of(
+                "TRUNCATE bids",
+                "TRUNCATE more, bids",
+                "DROP TABLE more, bids",
+                "ALTER TABLE bids DROP COLUMN note",
+                "ALTER TABLE bids ALTER COLUMN price TYPE BIGINT USING price * 100",
+                "ALTER TABLE bids RENAME COLUMN price TO cents",
+                "ALTER TABLE bids SET (ttl = price)",
+                "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'",
+                "DROP TYPE mood CASCADE",
+                "DO $$ BEGIN TRUNCATE bids; END $$")) {
+            client.run("BEGIN");
+            assertThatThrownBy(() -> client.run(definition), definition)
+                    .hasFieldOrPropertyWithValue("SQLState", "25001")
+                    .hasMessageContaining("with autocommit");
+            client.run("ROLLBACK");
+        }
+        Connection connection = client.statement().getConnection();
+        connection.setAutoCommit(false);
+        assertThatThrownBy(() -> client.run("TRUNCATE bids")).hasFieldOrPropertyWithValue("SQLState", "25001");
+        connection.rollback();
+        connection.setAutoCommit(true);
+        assertThat(client.dump()).isEqualTo(before);
+
+        client.script("""
+                BEGIN
+                ALTER TABLE bids ADD COLUMN size INT DEFAULT 3
+                ALTER TABLE bids ALTER COLUMN price TYPE BIGINT
+                DROP TABLE IF EXISTS absent
+                TRUNCATE more
+                DROP TABLE more
+                COMMIT""");
+        assertThat(client.run("SELECT SUM(price + size) FROM bids")).containsExactly("31");
     }
 
     @Test
