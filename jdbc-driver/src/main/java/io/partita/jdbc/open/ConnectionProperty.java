@@ -94,7 +94,7 @@ public enum ConnectionProperty {
             "Write units that one statement or batch may consume before it is stopped; 0 for no budget."),
     CONSISTENT_READS(
             "consistentReads",
-            "false",
+            "true",
             "false|true",
             "Whether tables and local indexes are read strongly consistently, at twice the read units."),
     HIDE_EXPIRED(
