@@ -26,7 +26,7 @@ final class ExpiryRules {
     static void check(TableSketch sketch, TableSwitches switches, Position position) {
         ExpiryRules rules = new ExpiryRules(sketch, switches.timeToLive());
         sketch.columns.forEach(slot -> rules.checkType(slot, position));
-        rules.warnOfOrphans();
+        rules.refuseOrphans(position);
     }
 
     /** A document table may declare a time over the numbers that an application writes, so it only gets a warning. */
@@ -49,31 +49,42 @@ final class ExpiryRules {
         warn(cause + "; write seconds since 1970, which ttl needs");
     }
 
-    private void warnOfOrphans() {
+    /** A table that has had both since an older release can still be changed in other ways. */
+    private void refuseOrphans(Position position) {
+        boolean isLoosened =
+                sketch.before != null && GatedTables.isStrict(sketch.before.definition()) && !isStrict(sketch.name);
         for (TableConstraint constraint : sketch.constraints) {
             if (constraint instanceof ForeignKey key
                     && key.isEnforced()
-                    && isNew(key)
+                    && (isLoosened || isNew(key))
                     && expiry(key.parent()).isPresent()) {
-                warnOfOrphans(sketch.name, key);
+                refuseOrphans(sketch.name, key, position);
             }
         }
-        if (given != null && given.attribute() != null) {
+        if ((isLoosened || (given != null && given.attribute() != null))
+                && expiry(sketch.name).isPresent()) {
             Referrers.of(sketch)
-                    .forEach(found -> warnOfOrphans(
-                            found.child() == null ? sketch.name : found.child().name(), found.key()));
+                    .forEach(found -> refuseOrphans(
+                            found.child() == null ? sketch.name : found.child().name(), found.key(), position));
         }
     }
 
     private boolean isNew(ForeignKey key) {
-        return sketch.before == null || !sketch.before.rules().constraints().contains(key);
+        return sketch.before == null
+                || sketch.before.rules().all(ForeignKey.class).stream()
+                        .noneMatch(former -> former.isEnforced()
+                                && (former.name().equals(key.name())
+                                        || former.columns().equals(key.columns()))
+                                && former.parent().equals(key.parent()));
     }
 
-    private void warnOfOrphans(String child, ForeignKey key) {
+    private void refuseOrphans(String child, ForeignKey key, Position position) {
         if (key.isEnforced() && !isStrict(child) && !isStrict(key.parent())) {
-            warn("rows of \"" + key.parent() + "\" expire without regard to the foreign key \"" + key.name()
-                    + "\", so their rows in \"" + child
-                    + "\" stay; let those expire too, or replace the ttl by a scheduled DELETE");
+            throw Refusal.invalid(
+                    "rows of \"" + key.parent() + "\" would expire without regard to the foreign key \"" + key.name()
+                            + "\", and leave their rows in \"" + child
+                            + "\" behind; replace the ttl by a scheduled DELETE, declare the foreign key NOT ENFORCED, or on Partita's engine set constraints = 'always'",
+                    position);
         }
     }
 

@@ -647,7 +647,7 @@ public final class Execution extends CallLimit {
         /** A subscript of a list that SQL would count from 1. */
         public static final String SUBSCRIPT = "01P19";
 
-        /** A definition under which rows do not expire, or leave their children behind when they do. */
+        /** A document table declares another type than a number for the attribute by which its items expire. */
         public static final String EXPIRY = "01P27";
 
         /** A restored table differs from its source in a foreign key, a sequence or its declarations. */
