@@ -1,5 +1,7 @@
 package io.partita.planner.bind.context;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
@@ -139,8 +141,20 @@ public record Binding(
     /** The same by a stored name, which no temporary table hides. */
     public SqlTable table(String name, Position position) {
         catalog.endAbandonedChange(catalog.table(name), options);
-        return checked(
+        SqlTable table = checked(
                 catalog.settled(catalog.table(name), TableIntent.WRITE, options).writable(position));
+        requireDeclarations(table, position);
+        return table;
+    }
+
+    /** A write would pass over the defaults and constraints that this user cannot read. */
+    private static void requireDeclarations(SqlTable table, Position position) {
+        table.schemaWarning().ifPresent(fault -> {
+            String message = "a write needs all declarations, but " + fault;
+            throw fault.contains(" may not read ")
+                    ? QueryException.of(new StoreException(ErrorCode.ACCESS_DENIED, message))
+                    : new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
+        });
     }
 
     /** The table, after a warning if its schema record cannot be read. */

@@ -23,6 +23,9 @@ final class ItemSchemas {
     /** With the default pauses, about half a minute. */
     private static final int LOOKS_FOR_THE_COPY = 22;
 
+    /** What the names of the attributes begin with that the driver keeps for itself. */
+    private static final String HIDDEN = "partita$";
+
     private final SchemaItems items;
     private final TableTags tags;
     private final EndpointProbe probe;
@@ -71,8 +74,12 @@ final class ItemSchemas {
             } else if (!ServiceErrors.isDeniedByPolicy(failure)) {
                 throw failure;
             }
-            // Policies deny the system table whether it exists or not, so only tags can show a record.
-            boolean mayExist = shown == null || !hasTags(table) || SchemaTags.revision(shown) > 0;
+            // Policies deny the system table whether it exists or not, so only tags and hidden keys can show a record.
+            boolean mayExist = shown == null
+                    || !hasTags(table)
+                    || SchemaTags.revision(shown) > 0
+                    || table.attributeDefinitions().stream()
+                            .anyMatch(key -> key.attributeName().startsWith(HIDDEN));
             return fromTags(
                     table, shown, false, mayExist ? denial("its schema record", "GetItem of " + systemTable()) : null);
         }

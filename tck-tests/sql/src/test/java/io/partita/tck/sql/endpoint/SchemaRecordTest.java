@@ -404,9 +404,8 @@ final class SchemaRecordTest extends DoctoredDatabase {
         run(first, "UPDATE partita_schemas SET \"schema\" = 'nonsense' WHERE name = 'memo'");
 
         Connection second = client(Product.AMAZON);
-        assertThat(warning(second, "INSERT INTO memo (id) VALUES (1)"))
-                .startsWith("01P20")
-                .contains("DELETE FROM partita_schemas");
+        assertThatThrownBy(() -> run(second, "INSERT INTO memo (id) VALUES (1)"))
+                .hasMessageContaining("DELETE FROM partita_schemas");
         assertThat(warning(second, "SELECT n FROM memo WHERE id = 1")).startsWith("01P20");
         assertThat(warning(second, "SELECT id FROM other WHERE id = 1")).isEmpty();
         assertThat(rows(second.getMetaData().getColumns(null, null, "%", "id"))).anyMatch(row -> row.contains("other"));
@@ -437,6 +436,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         assertThat(warning(narrow, "SELECT n FROM memo WHERE id = 1"))
                 .startsWith("01P20")
                 .contains("GetItem of partita_schemas");
+        assertThat(state(() -> run(narrow, "INSERT INTO memo (id) VALUES (1)"))).isEqualTo("28000");
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
         run(narrow, "DROP TABLE memo");
 
@@ -447,12 +447,36 @@ final class SchemaRecordTest extends DoctoredDatabase {
         assertThat(columns(client(Product.AMAZON))).containsExactly("id", "n", "size");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aUserWhoSeesNeitherRecordNorTagsCannotBreakConstraints(boolean areTagsRemoved) throws SQLException {
+        Connection owner = client(Product.AMAZON);
+        run(
+                owner,
+                "CREATE TABLE users (team TEXT, id INT, n INT, mail TEXT UNIQUE CHECK (mail LIKE '%@%'), PRIMARY KEY (team, id, n))");
+        run(owner, "INSERT INTO users VALUES ('a', 1, 1, 'a@x')");
+        Connection narrow = amazon(request -> areTagsRemoved && request.is("ListTagsOfResource")
+                ? Answer.json("{\"Tags\":[]}")
+                : denying(each -> each.body().contains(TableSchema.SYSTEM_TABLE) || each.is("ListTagsOfResource"))
+                        .apply(request));
+        for (String write : List.of(
+                "INSERT INTO users (team, id, n, mail) VALUES ('a', 2, 1, 'a@x')",
+                "UPDATE users SET mail = 'none'",
+                "DELETE FROM users")) {
+            assertThatThrownBy(() -> run(narrow, write), write)
+                    .hasFieldOrPropertyWithValue("SQLState", "28000")
+                    .hasMessageContaining("GetItem of partita_schemas");
+        }
+        assertThat(run(narrow, "SELECT mail FROM users")).containsExactly("a@x");
+    }
+
     @Test
     void aUserOfAServerWhoMayNotReadTheRecordIsWarned() throws SQLException {
         run(client(Product.SERVER), CREATE);
         endpoint.doctor(denying(request -> request.is("DescribeSchema")));
         Connection narrow = connect("//");
-        assertThat(warning(narrow, "INSERT INTO memo (id) VALUES (1)"))
+        assertThat(state(() -> run(narrow, "INSERT INTO memo (id) VALUES (1)"))).isEqualTo("28000");
+        assertThat(warning(narrow, "SELECT id FROM memo WHERE id = 1"))
                 .startsWith("01P20")
                 .contains("ListTagsOfResource");
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
