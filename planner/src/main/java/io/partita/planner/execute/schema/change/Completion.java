@@ -2,7 +2,7 @@ package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -20,13 +20,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps of a pending change, which finish it or take it back. */
-record Completion(ChangeContext context, RelatedTables related) {
+/**
+ * Takes the steps of a pending change, which finish it or take it back.
+ *
+ * @param conversion what the change does to a row, if its own statement completes it; else null
+ */
+record Completion(
+        ChangeContext context,
+        RelatedTables related,
+        @Nullable UnaryOperator<Item> conversion) {
+
+    Completion(ChangeContext context, RelatedTables related) {
+        this(context, related, null);
+    }
+
+    /** The same for the first pass over the rows after the commit. */
+    Completion converting(UnaryOperator<Item> ofRow) {
+        return new Completion(context, related, ofRow);
+    }
 
     void complete(ChangeLease lease) {
         complete(lease, lease.steps(), false);
@@ -79,14 +95,13 @@ record Completion(ChangeContext context, RelatedTables related) {
 
     /** One row that the store refuses must not keep its table out of reach. So it goes without the defaults, or else stays as it is. */
     private void rewrite(ChangeLease lease, Steps steps, List<Item> rows) {
-        if (tryFinish(lease, rows, row -> StagedRows.finishing(row, steps)) == null) {
+        if (tryFinish(lease, rows, steps, steps.fills()) == null) {
             return;
         }
         for (Item row : rows) {
-            QueryException refusal = tryFinish(lease, List.of(row), same -> StagedRows.finishing(row, steps));
+            QueryException refusal = tryFinish(lease, List.of(row), steps, steps.fills());
             if (refusal != null) {
-                QueryException again =
-                        tryFinish(lease, List.of(row), same -> StagedRows.finishing(row, steps, Map.of()));
+                QueryException again = tryFinish(lease, List.of(row), steps, Map.of());
                 RowRoom.warn(
                         context,
                         lease.table(),
@@ -98,9 +113,15 @@ record Completion(ChangeContext context, RelatedTables related) {
     }
 
     /** Returns the refusal of a row for its own values, or null. A draft can still take the change back, so there it throws. */
-    private @Nullable QueryException tryFinish(ChangeLease lease, List<Item> rows, Function<Item, Update> change) {
+    private @Nullable QueryException tryFinish(
+            ChangeLease lease, List<Item> rows, Steps steps, Map<String, AttributeValue> fills) {
         try {
-            context.send(lease, held -> StagedRows.writes(held, rows, change));
+            if (OutsideWrites.matter(context, steps)) {
+                new OutsideWrites(steps).finish(context, lease, rows, conversion, fills);
+            } else {
+                context.send(
+                        lease, held -> StagedRows.writes(held, rows, row -> StagedRows.finishing(row, steps, fills)));
+            }
             return null;
         } catch (QueryException failure) {
             if (!context.execution().isInDraft()

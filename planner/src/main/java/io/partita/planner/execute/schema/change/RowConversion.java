@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
@@ -17,10 +18,13 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarPaths;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowRewrite;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +98,7 @@ final class RowConversion {
                         (name, old) -> target.rowRules().generated().containsKey(column)
                                 ? old
                                 : orNull(
-                                        assigned(column, orOwn(value.evaluate(row, arguments), row, column)),
+                                        assigned(column, orOwn(computed(value, row, column), row, column)),
                                         old,
                                         column)));
         constants.forEach(converted::putIfAbsent);
@@ -127,6 +131,22 @@ final class RowConversion {
         Item complete = target.rowRules().complete(item);
         claimed.forEach(column -> requireKept(row, column, complete.get(column)));
         return complete;
+    }
+
+    /** An expression has no value at all for an operand of another type, which an SDK may have stored. That must not remove the old one. */
+    private @Nullable AttributeValue computed(Scalar expression, Item row, String column) {
+        AttributeValue value = expression.evaluate(row, arguments);
+        if (value == null && Truth.isKnown(row.get(column))) {
+            List<Path> paths = new ArrayList<>();
+            ScalarPaths.collect(expression, paths);
+            if (!paths.isEmpty() && paths.stream().allMatch(path -> Truth.isKnown(path.in(row)))) {
+                throw new QueryException(
+                        QueryErrorCode.TYPE_MISMATCH,
+                        ScalarText.of(expression, arguments) + " has no value where " + column + " = "
+                                + ScalarText.of(row.get(column)) + "; correct such rows with UPDATE first");
+            }
+        }
+        return value;
     }
 
     /** A stored NULL stays one. */

@@ -36,7 +36,8 @@ final class StagedRows {
     }
 
     static Update finishing(Item row, Steps steps, Map<String, AttributeValue> fills) {
-        List<Update.Action> actions = new ArrayList<>();
+        List<Update.Action> actions =
+                new ArrayList<>(OutsideWrites.unmarking(row).toList());
         for (String target : steps.staged()) {
             AttributeValue value = row.get(attribute(target));
             if (value != null) {
