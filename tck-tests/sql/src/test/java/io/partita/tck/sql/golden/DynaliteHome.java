@@ -11,7 +11,8 @@ final class DynaliteHome implements Home {
     public String open() {
         Dynalite started = Dynalite.start();
         dynalite = started;
-        return "jdbc:partita:dynamodb://127.0.0.1:" + started.address().getPort() + "?user=anybody&password=anything";
+        return "jdbc:partita:dynamodb://127.0.0.1:" + started.address().getPort()
+                + "?user=anybody&password=anything&atomicStatements=false";
     }
 
     @Override

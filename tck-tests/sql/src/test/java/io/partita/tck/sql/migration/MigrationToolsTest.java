@@ -2,7 +2,14 @@ package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.remote.doctored.AmazonImitation;
+import io.partita.engine.remote.doctored.Answer;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
@@ -10,6 +17,7 @@ import io.partita.tck.fixtures.ServingProcess;
 import io.partita.tck.sql.estimates.Client;
 import io.partita.tck.sql.production.Production;
 import io.partita.tck.sql.production.Tenant;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,6 +27,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import liquibase.Scope;
 import liquibase.command.CommandScope;
@@ -31,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A migration of a real tool that fails leaves the dump as it was. Two processes then apply the corrected one once. */
 @Tag("ci")
@@ -56,6 +70,8 @@ class MigrationToolsTest {
     private static final String ROWS =
             "SELECT STRING_AGG(n.id || body || cents, ' ' ORDER BY n.id) FROM offers o JOIN notes n ON bid = o.id";
 
+    private static final int ITEMS = 10_000;
+
     @TempDir
     private Path folder;
 
@@ -70,6 +86,70 @@ class MigrationToolsTest {
     @Tag("clients")
     void alembic() throws Exception {
         check("alembic", true);
+    }
+
+    /** A correction that no transaction takes changes nothing. The job that it prints is interrupted, and the next run finishes it. */
+    @ParameterizedTest
+    @Tag("extended")
+    @ValueSource(strings = {"flyway", "liquibase"})
+    void aLargeCorrectionAtAmazon(String tool) throws Exception {
+        AtomicInteger allowed = new AtomicInteger(ITEMS / 3);
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, true)
+                .with((request, service) -> request.is("UpdateItem")
+                                && request.body().contains("\"TableName\":\"prices\"")
+                                && allowed.getAndDecrement() <= 0
+                        ? Answer.error(400, "ExpiredTokenException")
+                        : service.apply(request))) {
+            script(
+                    1,
+                    "CREATE TABLE prices (id INT PRIMARY KEY, price INT); CREATE TABLE drafts (id INT PRIMARY KEY); INSERT INTO drafts VALUES (1)");
+            migrate(tool, amazon.url());
+            amazon.store()
+                    .writeEach(IntStream.range(0, ITEMS)
+                            .<WriteRequest>mapToObj(id -> new WriteRequest.Put(
+                                    "prices",
+                                    Item.of(Map.of("id", AttributeValue.of(id), "price", AttributeValue.of(2))),
+                                    WriteOptions.DEFAULT))
+                            .toList());
+
+            script(2, "UPDATE prices SET price = price * 100");
+            Matcher printed = Pattern.compile("UPDATE /\\*\\+ JOB\\((\\w+)\\) \\*/ prices SET price = price \\* 100")
+                    .matcher(catchThrowable(() -> migrate(tool, amazon.url())).getMessage());
+            assertThat(printed.find()).isTrue();
+            assertThat(prices(amazon)).containsExactly("2: " + ITEMS);
+
+            script(2, printed.group());
+            assertThatThrownBy(() -> migrateAgain(tool, amazon.url())).hasMessageContaining(printed.group(1));
+            assertThat(prices(amazon)).containsExactly("2: " + (ITEMS - ITEMS / 3), "200: " + ITEMS / 3);
+
+            allowed.set(Integer.MAX_VALUE);
+            script(3, "DROP JOB " + printed.group(1) + "; DROP TABLE drafts");
+            migrateAgain(tool, amazon.url());
+            assertThat(prices(amazon)).containsExactly("200: " + ITEMS);
+            assertThat(amazon.store().listTables())
+                    .noneMatch(name -> name.equals("drafts") || name.startsWith("partita_job_"));
+        }
+    }
+
+    /** Writes the last script of both tools. */
+    private void script(int version, String statements) throws IOException {
+        Files.writeString(folder.resolve("V" + version + "__step.sql"), statements.replace("; ", ";\n") + ";\n");
+        Files.writeString(
+                folder.resolve("log.yaml"),
+                IntStream.rangeClosed(1, version)
+                        .mapToObj(each -> changeSet("V" + each + "__step"))
+                        .collect(Collectors.joining(", ", "databaseChangeLog: [", "]")));
+    }
+
+    /** At Amazon, Flyway has recorded the failure. */
+    private void migrateAgain(String tool, String url) throws Exception {
+        migrate(tool.equals("flyway") ? "flyway-repair" : tool, url);
+    }
+
+    private static List<String> prices(AmazonImitation amazon) throws SQLException {
+        try (Client client = new Client(amazon.url() + "&consistentReads=true")) {
+            return client.run("SELECT price || ': ' || COUNT(*) FROM prices GROUP BY price ORDER BY price");
+        }
     }
 
     static Stream<Boolean> drivers() {
@@ -213,12 +293,15 @@ class MigrationToolsTest {
         private Migrator() {}
 
         public static void main(String[] arguments) throws Exception {
-            if (arguments[0].equals("flyway")) {
-                Flyway.configure()
+            if (arguments[0].startsWith("flyway")) {
+                Flyway flyway = Flyway.configure()
                         .dataSource(arguments[1], null, null)
                         .locations("filesystem:" + arguments[2])
-                        .load()
-                        .migrate();
+                        .load();
+                if (arguments[0].endsWith("repair")) {
+                    flyway.repair();
+                }
+                flyway.migrate();
             } else {
                 Scope.child(
                         Scope.Attr.resourceAccessor,
