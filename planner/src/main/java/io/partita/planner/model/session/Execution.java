@@ -621,8 +621,6 @@ public final class Execution extends CallLimit {
         public static final String NOTHING_TO_END = "01P06";
         /** A DROP with IF EXISTS that left a table or view whose name has another case. */
         public static final String OTHER_CASE = "01P09";
-        /** An upsert into a table without a key, which adds every row. */
-        public static final String WITHOUT_KEY = "01P10";
 
         /** A name that is neither a column nor an attribute that the sample shows. */
         public static final String UNKNOWN_NAME = "01P11";
@@ -672,13 +670,11 @@ public final class Execution extends CallLimit {
         public static final String DISCARDED_ITEMS = "01P61";
         /** A job has left items unchanged, or had finished before. */
         public static final String JOB = "01P62";
-        /** An UPDATE removes an attribute that it reads, so a second run would assign NULL. */
-        public static final String MOVED_ATTRIBUTE = "01P63";
 
         /** The registry of sessions lacks a node, some locks, or the session that was named. */
         public static final String UNSEEN_SESSIONS = "01P64";
 
-        /** The scan policy has refused the best plan, and another one has run. */
+        /** The scan policy or the endpoint has refused the best plan, and another one has run. */
         public static final String PLAIN_PLAN = "01P65";
 
         private static final Set<String> ADVICE = Set.of(SCAN, THROTTLED, DISCARDED_ITEMS, PLAIN_PLAN);

@@ -255,14 +255,12 @@ final class MergedWriteTest {
     }
 
     @Test
-    void whatCannotBeCheckedIsRefusedAtTheStatement() {
+    void theEngineChecksAnyNumberOfAttributes() {
         String many = IntStream.range(0, 200).mapToObj(i -> "x" + i + " = 1").collect(Collectors.joining(", "));
         inTransaction("UPDATE accounts SET " + many + " WHERE id = 'a'");
-        QueryException refusal = catchThrowableOfType(
-                QueryException.class, () -> inTransaction("UPDATE accounts SET balance = 1 WHERE id = 'a'"));
-        assertThat(refusal.code()).isEqualTo(QueryErrorCode.TRANSACTION_TOO_LARGE);
+        inTransaction("UPDATE accounts SET balance = 1 WHERE id = 'a'");
         commit();
-        assertThat(stored().get("balance")).isEqualTo(AttributeValue.of(100));
+        assertThat(stored().get("balance")).isEqualTo(AttributeValue.of(1));
         assertThat(stored().get("x199")).isEqualTo(AttributeValue.of(1));
     }
 

@@ -160,7 +160,8 @@ class ChosenPlansTest {
     @Test
     void atAmazon() throws IOException, SQLException {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
-                Client client = new Client(amazon.url() + "&atomicStatements=false").script(SCHEMA + ROWS)) {
+                Client client = new Client(amazon.url() + "&atomicStatements=false&consistentReads=false")
+                        .script(SCHEMA + ROWS)) {
             DoubleAdder units = new DoubleAdder();
             amazon.with((request, service) -> {
                 Answer answer = service.apply(request);
