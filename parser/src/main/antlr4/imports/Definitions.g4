@@ -297,7 +297,7 @@ viewRules
 
 viewRule
     : RULE_CHECK LPAREN expression RPAREN
-    | identifier (EQUAL expression (WHEN expression)? | UNEXPLAINED | rulePart+)
+    | identifier (EQUAL expression (WHEN expression)? rely=IDENTIFIER? | UNEXPLAINED | (ANY | typeName) rulePart* | rulePart+)
     ;
 
 rulePart

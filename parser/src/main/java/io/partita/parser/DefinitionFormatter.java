@@ -254,6 +254,9 @@ final class DefinitionFormatter {
             sql.name(equation.attribute());
             after(" = ", equation.value());
             equation.when().ifPresent(condition -> after(" WHEN ", condition));
+            sql.addIf(equation.isRelied(), " RELY");
+        } else if (rule instanceof ViewRules.Typed typed) {
+            sql.name(typed.column()).add(" ").type(typed.type());
         } else if (rule instanceof ViewRules.Given given) {
             sql.name(given.attribute());
             after(" " + given.purpose().words() + " ", given.value());

@@ -618,7 +618,11 @@ final class RandomStatements {
     private ViewRules.Rule ruleOfView() {
         Expression value = expressions.expression(2);
         if (dice.chance(40)) {
-            return new ViewRules.Equation(dice.name(), value, dice.maybe(50, () -> expressions.expression(2)), NONE);
+            return new ViewRules.Equation(
+                    dice.name(), value, dice.maybe(50, () -> expressions.expression(2)), dice.chance(50), NONE);
+        }
+        if (dice.chance(30)) {
+            return new ViewRules.Typed(dice.name(), expressions.type(), NONE);
         }
         if (dice.chance(50)) {
             return new ViewRules.Given(dice.name(), dice.pick(ViewRules.Purpose.values()), value, NONE);

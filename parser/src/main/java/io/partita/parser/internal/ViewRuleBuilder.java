@@ -4,7 +4,9 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
 import io.partita.parser.syntax.ViewRules;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,10 +29,28 @@ record ViewRuleBuilder(Source source, Builders builders) {
                     attribute,
                     expression(context.expression(0)),
                     Optional.ofNullable(context.expression(1)).map(this::expression),
+                    isRelied(context),
                     position));
         }
-        return context.rulePart().stream()
-                .map(part -> new ViewRules.Given(attribute, purpose(part), expression(part.expression()), position));
+        return Stream.concat(
+                type(context).map(type -> new ViewRules.Typed(attribute, type, position)),
+                context.rulePart().stream()
+                        .map(part -> new ViewRules.Given(
+                                attribute, purpose(part), expression(part.expression()), position)));
+    }
+
+    private boolean isRelied(PartitaParser.ViewRuleContext context) {
+        if (context.rely != null && !context.rely.getText().equalsIgnoreCase("RELY")) {
+            throw source.failure(
+                    context.rely, "a rule ends here, or with the word RELY; put a comma before the next rule");
+        }
+        return context.rely != null;
+    }
+
+    private Stream<TypeName> type(PartitaParser.ViewRuleContext context) {
+        return context.ANY() != null
+                ? Stream.of(new TypeName("ANY", List.of(), source.position(context)))
+                : Stream.ofNullable(context.typeName()).map(builders.names()::type);
     }
 
     private static ViewRules.Purpose purpose(PartitaParser.RulePartContext part) {

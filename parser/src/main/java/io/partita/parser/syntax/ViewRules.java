@@ -12,9 +12,13 @@ public record ViewRules(List<Rule> rules, Position position) implements Node {
     /** One rule. */
     public sealed interface Rule extends Node {}
 
-    /** {@code attribute = value [WHEN condition]}. */
-    public record Equation(Identifier attribute, Expression value, Optional<Expression> when, Position position)
+    /** {@code attribute = value [WHEN condition] [RELY]}. */
+    public record Equation(
+            Identifier attribute, Expression value, Optional<Expression> when, boolean isRelied, Position position)
             implements Rule {}
+
+    /** {@code column type}. */
+    public record Typed(Identifier column, TypeName type, Position position) implements Rule {}
 
     /** {@code CHECK (condition)}. */
     public record Condition(Expression condition, Position position) implements Rule {}

@@ -16,6 +16,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.ComputedKey;
@@ -136,7 +137,9 @@ public final class TimeComparison {
             SqlType type = types.of(operand);
             if (hasOwnOrder(type)) {
                 common = common == null ? type.general() : common;
-                isDeclared |= operand instanceof Scalar.Attribute || operand instanceof Scalar.Column;
+                isDeclared |= operand instanceof Scalar.Attribute
+                        || operand instanceof Scalar.Column
+                        || TypedColumn.is(operand);
             } else if (!operand.isConstant()) {
                 others.add(operand);
             }
@@ -145,7 +148,8 @@ public final class TimeComparison {
             return common;
         }
         for (Scalar other : others) {
-            if (types.of(other) == SqlType.STRING && (common != SqlType.TIMESTAMP || mayBePartOfKey(other))) {
+            if (types.of(other) == SqlType.STRING
+                    && (common != SqlType.TIMESTAMP || (mayBePartOfKey(other) && !TypedColumn.is(other)))) {
                 return null;
             }
         }
@@ -155,7 +159,7 @@ public final class TimeComparison {
     /** The planner turns a comparison of such text into a key condition only if it compares text. */
     boolean mayBePartOfKey(Scalar text) {
         return text instanceof Scalar.Call call
-                ? ComputedKey.isInvertible(call.function())
+                ? ComputedKey.isInvertible(call.function()) || TypedColumn.is(call)
                 : types.attribute(text) == null;
     }
 

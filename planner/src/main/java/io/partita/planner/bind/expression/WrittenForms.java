@@ -4,9 +4,13 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnConversion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.form.ExampleForm;
 import io.partita.planner.model.form.ExampleForm.Effect;
+import io.partita.planner.model.form.StoredTime;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,10 +35,40 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
     }
 
     /** The forms for an item whose attributes are known only when the statement runs. Its values have no SQL types, so only the rules apply. */
-    public Map<String, ExampleForm> ofWholeItem() {
-        Map<String, ExampleForm> forms = new HashMap<>();
-        stated.forEach((attribute, example) -> forms.put(attribute, new ExampleForm(attribute, example, Effect.EXACT)));
+    public Map<String, Scalar> ofWholeItem() {
+        Map<String, Scalar> forms = new HashMap<>();
+        Scalar value = new Scalar.Column(0);
+        stated.keySet().forEach(attribute -> forms.put(attribute, of(attribute, value, SqlType.ANY, false)));
+        table.entity().assignable().values().stream()
+                .filter(attribute -> typeOf(attribute) != null)
+                .forEach(attribute -> forms.put(attribute, of(attribute, value, SqlType.ANY, false)));
         return forms;
+    }
+
+    /** The type that a view gives to an attribute, or null. */
+    public @Nullable TypedColumn typeOf(String attribute) {
+        return table.entity() == null ? null : table.entity().typeOf(attribute);
+    }
+
+    /** A value for a column that has a type. */
+    public Scalar ofTyped(String attribute, TypedColumn column, Scalar value, boolean replaces) {
+        if (column.resultType().isTemporal()) {
+            AttributeValue example = column.forms().isEmpty()
+                    ? column.resultType().isTimestamp() && !replaces ? sampled(attribute) : null
+                    : column.forms().get(0);
+            return example == null || example.equals(StoredTime.DATE)
+                    ? column.converted(value)
+                    : new ExampleForm(attribute, example, Effect.EXACT).of(column.converted(value));
+        }
+        // Unwrapped, a sum is left to the store, and a literal to the arguments of the plan.
+        AttributeType certain = value instanceof Scalar.Call call
+                        && (call.function() == ScalarFunctions.PLUS || call.function() == ScalarFunctions.MINUS)
+                ? AttributeType.N
+                : value instanceof Scalar.Constant constant ? constant.value().type() : null;
+        Scalar formed = stated(attribute) == null ? value : ofRule(attribute, value, SqlType.ANY, replaces);
+        return ColumnConversion.keeps(column.conversion(), certain) && formed.equals(value)
+                ? value
+                : column.converted(formed);
     }
 
     /** The value of a rule DEFAULT or ON UPDATE. The clock has more digits than most applications store, so it takes the form exactly. */
@@ -56,7 +90,10 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
      * @param replaces whether it is assigned, so that the form of the stored value comes first
      */
     public Scalar of(String attribute, Scalar value, SqlType type, boolean replaces) {
-        if (stated(attribute) != null) {
+        TypedColumn typed = typeOf(attribute);
+        if (typed != null) {
+            return ofTyped(attribute, typed, value, replaces);
+        } else if (stated(attribute) != null) {
             return ofRule(attribute, value, type, replaces);
         }
         boolean isTime = type.isTimestamp();

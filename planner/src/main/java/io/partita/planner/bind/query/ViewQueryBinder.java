@@ -45,10 +45,8 @@ public final class ViewQueryBinder {
                     && queried.query().conjuncts().stream().noneMatch(Scalar::isVolatile)) {
                 BoundQuery items = named(queried.query(), names, inner);
                 if (rules != null) {
-                    items = items.with(
-                            items.conjuncts(),
-                            new ViewRuleBinder(inner.ofText(rules.source()), new BoundView.OfItems(view, items))
-                                    .bind(rules.clause()));
+                    items = new ViewRuleBinder(inner.ofText(rules.source()), new BoundView.OfItems(view, items))
+                            .bind(rules.clause());
                 }
                 BoundView.OfItems plain = new BoundView.OfItems(view, items);
                 List<ColumnDescription> columns = hasOwnTypes(plain) ? typedByOwnItems(items, inner) : items.columns();

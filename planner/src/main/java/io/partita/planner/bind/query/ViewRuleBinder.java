@@ -2,10 +2,12 @@ package io.partita.planner.bind.query;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.ViewRules;
+import io.partita.planner.bind.bound.BoundQuery;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
@@ -20,6 +22,7 @@ import io.partita.planner.model.entity.EntityRules;
 import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.form.ExampleForm;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.predicate.AttributePaths;
@@ -32,8 +35,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Binds the clause WITH RULES. A name in it is a column of the view, or else an attribute of its items. */
+/** Binds the clause WITH RULES. A name in it is a column of the view, or else an attribute of its items. It stands for the stored value. */
 final class ViewRuleBinder {
     private final BoundView.OfItems view;
     private final SqlTable table;
@@ -45,9 +49,11 @@ final class ViewRuleBinder {
     private final Map<String, Scalar> stamps = new LinkedHashMap<>();
     private final Map<String, AttributeValue> examples = new HashMap<>();
     private final Set<String> unexplained = new TreeSet<>();
+    private final ViewColumnTypes types;
 
     ViewRuleBinder(Binding binding, BoundView.OfItems view) {
         this.view = view;
+        this.types = new ViewColumnTypes(view);
         this.table = view.query().table();
         TableScope shown = view.scope(binding, null);
         TableScope stored = new TableScope(binding, table, null);
@@ -68,7 +74,8 @@ final class ViewRuleBinder {
                 clause.position());
     }
 
-    EntityRules bind(ViewRules clause) {
+    /** The query of the view with its rules, and with the types that they give to its columns. */
+    BoundQuery bind(ViewRules clause) {
         if (table.isSqlTable() || view.query().index() != null || view.entity() != null) {
             throw table.isSqlTable()
                             || view.query().index() != null
@@ -80,8 +87,17 @@ final class ViewRuleBinder {
         }
         clause.rules().forEach(this::add);
         WrittenForms forms = new WrittenForms(expressions.binding(), table, examples);
-        defaults.replaceAll((attribute, value) ->
-                forms.ofRule(attribute, value, expressions.types().of(value), false));
+        BoundQuery query = types.typed();
+        List<Scalar> typed = query.output() instanceof BoundQuery.Columns columns
+                ? columns.scalars().stream().filter(TypedColumn::is).toList()
+                : List.of();
+        defaults.replaceAll((attribute, value) -> typed.stream()
+                .filter(column -> attribute.equals(KeyEquation.nameOf(TypedColumn.strip(column))))
+                .map(TypedColumn::of)
+                .findFirst()
+                .map(column -> forms.ofTyped(attribute, column, value, false))
+                .orElseGet(
+                        () -> forms.ofRule(attribute, value, expressions.types().of(value), false)));
         stamps.replaceAll((attribute, value) ->
                 forms.ofRule(attribute, value, expressions.types().of(value), true));
         EntityRules rules = new EntityRules(
@@ -92,11 +108,12 @@ final class ViewRuleBinder {
                 defaults,
                 stamps,
                 examples,
+                typed,
+                table.definition().indexes().stream().map(IndexDefinition::key).toList(),
                 unexplained,
                 true);
-        Entity entity = Objects.requireNonNull(new BoundView.OfItems(
-                        view.name(), view.query().with(view.query().conjuncts(), rules))
-                .entity());
+        BoundQuery ruled = query.with(query.conjuncts(), rules);
+        Entity entity = Objects.requireNonNull(new BoundView.OfItems(view.name(), ruled).entity());
         for (KeyEquation equation : equations) {
             String name = equation.name();
             if (!entity.follows(equation)) {
@@ -109,12 +126,16 @@ final class ViewRuleBinder {
                         name + " has an equation, and so takes neither DEFAULT nor ON UPDATE", clause.position());
             }
         }
-        return rules;
+        return ruled;
     }
 
     private void add(ViewRules.Rule rule) {
         if (rule instanceof ViewRules.Equation equation) {
             add(equation);
+        } else if (rule instanceof ViewRules.Typed typed) {
+            types.add(typed);
+        } else if (rule instanceof ViewRules.Given given && given.purpose() == ViewRules.Purpose.STORED_AS) {
+            addForms(given);
         } else if (rule instanceof ViewRules.Given given) {
             add(given);
         } else if (rule instanceof ViewRules.Condition check) {
@@ -138,9 +159,8 @@ final class ViewRuleBinder {
                 .findFirst()
                 .orElse(new KeyAttribute(name, AttributeType.S));
         Scalar value = ofItem(expressions.bindValue(written.value()), written.value());
-        equations.add(written.when()
-                .map(when -> KeyEquation.when(key, value, condition(when)))
-                .orElse(new KeyEquation(key, value, null)));
+        equations.add(KeyEquation.ofRule(
+                key, value, written.when().map(this::condition).orElse(null), written.isRelied()));
     }
 
     private void add(ViewRules.Given given) {
@@ -157,18 +177,44 @@ final class ViewRuleBinder {
         } else if (!AttributePaths.of(List.of(value)).isEmpty()) {
             throw BindingRefusals.invalid(
                     purpose.words() + " cannot read attributes; write an equation, " + name + " = …", given.position());
-        } else if (purpose == ViewRules.Purpose.DEFAULT) {
-            earlier = defaults.put(name, value);
-        } else if (value instanceof Scalar.Constant constant && ExampleForm.isExample(constant.value())) {
-            earlier = examples.put(name, constant.value());
         } else {
-            throw BindingRefusals.invalid(
-                    "STORED AS takes an example: a timestamp in quotes, a number of seconds or milliseconds since 1970, or '{}' for JSON text",
-                    given.value().position());
+            earlier = defaults.put(name, value);
         }
         if (earlier != null) {
-            throw BindingRefusals.invalid(name + " has " + purpose.words() + " twice; keep one", given.position());
+            throw twice(given);
         }
+    }
+
+    private static QueryException twice(ViewRules.Given given) {
+        return BindingRefusals.invalid(
+                given.attribute().text() + " has " + given.purpose().words() + " twice; keep one", given.position());
+    }
+
+    private void addForms(ViewRules.Given given) {
+        Scalar stored = resolve(given.attribute());
+        List<AttributeValue> forms = examples(given.value()).toList();
+        if (!types.addForms(stored, forms)) {
+            throw twice(given);
+        }
+        if (KeyEquation.nameOf(stored) != null || ExampleForm.isJson(forms.get(0))) {
+            examples.put(attribute(given.attribute()), forms.get(0));
+        }
+    }
+
+    private Stream<AttributeValue> examples(Expression written) {
+        if (written instanceof Expression.Or either) {
+            return either.operands().stream().flatMap(this::examples);
+        } else if (expressions.bindValue(written) instanceof Scalar.Constant constant
+                && ExampleForm.isExample(constant.value())) {
+            return Stream.of(constant.value());
+        }
+        throw BindingRefusals.invalid(
+                "STORED AS takes an example: a timestamp in quotes, a number of seconds or milliseconds since 1970, or '{}' for JSON text",
+                written.position());
+    }
+
+    private Scalar resolve(Identifier name) {
+        return scope.resolve(new Expression.PathExpression(name, List.of(), name.position()));
     }
 
     private Scalar condition(Expression written) {
@@ -185,8 +231,7 @@ final class ViewRuleBinder {
     }
 
     private String attribute(Identifier name) {
-        String attribute =
-                KeyEquation.nameOf(scope.resolve(new Expression.PathExpression(name, List.of(), name.position())));
+        String attribute = KeyEquation.nameOf(resolve(name));
         if (attribute == null) {
             throw BindingRefusals.invalid(
                     "the view computes " + name.text() + "; a rule is for an attribute of the table", name.position());

@@ -20,6 +20,7 @@ import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.function.RowIdentity;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
@@ -277,8 +278,15 @@ public final class TableScope implements Scope {
 
     /** The declared or sampled type of an attribute. A view may know it better than its table. */
     public SqlType shownType(String attribute) {
-        int ofView = view == null ? -1 : view.scalars().indexOf(new Scalar.Attribute(Path.of(attribute)));
-        return ofView >= 0 && view.columns().get(ofView).isSampled()
+        int ofView = view == null
+                ? -1
+                : view.scalars().stream()
+                        .map(TypedColumn::strip)
+                        .toList()
+                        .indexOf(new Scalar.Attribute(Path.of(attribute)));
+        return ofView >= 0
+                        && (view.columns().get(ofView).isSampled()
+                                || TypedColumn.is(view.scalars().get(ofView)))
                 ? view.columns().get(ofView).type()
                 : names.type(table, attribute);
     }

@@ -25,6 +25,7 @@ import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
@@ -34,6 +35,7 @@ import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table or an entity takes a new key for a row. */
 final class AssignmentBinder {
@@ -114,21 +116,33 @@ final class AssignmentBinder {
                 table,
                 path.toString(),
                 path.isTopLevel() ? targets.shownType(path.attribute()) : SqlType.ANY,
-                path.isTopLevel() && forms.stated(path.attribute()) instanceof AttributeValue.StringValue
-                        ? StoredForm.Origin.CAST
-                        : origin);
+                isFormed(path) ? StoredForm.Origin.CAST : origin);
+    }
+
+    /** A timestamp whose form no rule states takes that of the value which it replaces. */
+    private boolean isFormed(Path path) {
+        TypedColumn typed = typeOf(path);
+        return typed != null
+                ? !typed.resultType().isTimestamp() || !typed.forms().isEmpty()
+                : path.isTopLevel() && forms.stated(path.attribute()) instanceof AttributeValue.StringValue;
+    }
+
+    private @Nullable TypedColumn typeOf(Path path) {
+        return path.isTopLevel() || table.entity() == null
+                ? forms.typeOf(path.attribute())
+                : table.entity().typeOf(path);
     }
 
     private Path path(Expression.PathExpression expression, Use use) {
         String carried = table.entity() == null || targets.view() == null
                 ? null
                 : table.entity().attributeOf(targets.resolve(expression, use));
-        if (carried != null && Entity.isPiece(carried)) {
+        if (carried != null && Entity.isPiece(carried) && table.entity().member(carried) == null) {
             return Path.of(carried);
         }
 
         if ((scope instanceof ConflictScope conflict && conflict.isInserted(expression))
-                || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
+                || !(TypedColumn.strip(targets.resolve(expression, use)) instanceof Scalar.Attribute attribute)) {
             throw BindingRefusals.invalid(
                     targets.view() == null
                             ? "SET and REMOVE name attributes, not the whole item"
@@ -268,6 +282,8 @@ final class AssignmentBinder {
             // A cast alone converts the attribute on purpose.
             boolean isConverted = written instanceof Expression.Cast && type == SqlType.JSON;
             value = forms.of(path.attribute(), value, isConverted ? SqlType.ANY : type, true);
+        } else if (typeOf(path) != null) {
+            value = forms.ofTyped(path.toString(), typeOf(path), value, true);
         }
         return new WritePlan.SetTo(
                 path,

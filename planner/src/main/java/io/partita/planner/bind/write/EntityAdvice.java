@@ -96,7 +96,8 @@ public final class EntityAdvice {
                 "has no rule for the index key %s, so the write leaves it as it is, and it may be stale; state how the application makes it");
     }
 
-    void ofInsert(List<String> given) {
+    void ofInsert(List<String> carried) {
+        List<String> given = carried.stream().map(entity::holderOf).toList();
         List<String> keys = unexplained(given);
         warn(
                 keys,

@@ -34,10 +34,10 @@ record EntityUpsert(WriteTarget target, List<String> given, Position position) {
                 view == null ? given.stream() : view.scalars().stream().map(entity::attributeOf);
         for (String attribute : shown.filter(Objects::nonNull).distinct().toList()) {
             Identifier column = new Identifier(view == null ? attribute : entity.labelOf(attribute), true, position);
-            if (TableKeys.placing(target.table()).contains(attribute)) {
+            if (TableKeys.placing(target.table()).contains(attribute) || entity.member(attribute) != null) {
                 continue;
             }
-            if (given.contains(attribute)) {
+            if (given.stream().map(entity::holderOf).anyMatch(attribute::equals)) {
                 clauses.add(ConflictScope.takingInserted(column, position));
             } else if (removesOthers && !entity.fills(attribute)) {
                 clauses.add(new Statement.SetClause(

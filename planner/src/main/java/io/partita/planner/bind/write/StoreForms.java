@@ -1,9 +1,13 @@
 package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.planner.model.column.ColumnConversion;
 import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.UpdateValue;
 import java.util.ArrayList;
@@ -59,8 +63,15 @@ final class StoreForms {
         return !isSum(left) && !isSum(right) && (right.isConstant() || (isPlus && left.isConstant()));
     }
 
+    /** The store adds only numbers, so a column that leaves them as they are needs no conversion there. */
     private @Nullable UpdateValue operand(Scalar value) {
-        return isSum(value) ? sum((Scalar.Call) value) : firstKnown(value, column.numbers() == null);
+        Scalar stored = KeyEquation.replace(
+                value,
+                part -> TypedColumn.is(part)
+                                && ColumnConversion.keeps(TypedColumn.of(part).conversion(), AttributeType.N)
+                        ? TypedColumn.strip(part)
+                        : null);
+        return isSum(value) ? sum((Scalar.Call) value) : firstKnown(stored, column.numbers() == null);
     }
 
     /** @param takesAll whether other attributes than the target may be read */

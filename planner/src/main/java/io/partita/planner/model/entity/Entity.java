@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.session.Execution;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Entity {
     private static final String OF_PIECE = " (within a key)";
 
+    /** A write carries a member of a map in the same way, if the view shows the map too. */
+    private static final String OF_MEMBER = " (within a map)";
+
     private static final Object LPAD = FunctionLibrary.get("LPAD").operator();
 
     private final EntityRules rules;
@@ -44,7 +48,8 @@ public final class Entity {
     /** The conditions that the rows of the view meet. */
     private final List<Scalar> conjuncts;
 
-    private final Map<String, Scalar> columns;
+    /** Without their types. */
+    private final Map<String, Scalar> columns = new LinkedHashMap<>();
 
     /** Whether an update makes all attributes again that are outside the primary key. */
     private final boolean repairs;
@@ -53,6 +58,7 @@ public final class Entity {
     private final List<KeyEquation> equations = new ArrayList<>();
 
     private final Map<String, Scalar> pieces = new LinkedHashMap<>();
+    private final Map<String, Path> members = new LinkedHashMap<>();
 
     /** The attributes that the view fixes, such as the name of the entity. */
     private final Map<String, Scalar> constants = new LinkedHashMap<>();
@@ -67,9 +73,15 @@ public final class Entity {
         this.rules = rules;
         this.key = key;
         this.conjuncts = conjuncts;
-        this.columns = columns;
         this.repairs = repairs;
-        columns.forEach((label, column) -> {
+        columns.forEach((label, column) -> this.columns.put(label, TypedColumn.strip(column)));
+        this.columns.forEach((label, column) -> {
+            if (column instanceof Scalar.Attribute member
+                    && MapMembers.isMember(member.path())
+                    && columns.containsValue(
+                            new Scalar.Attribute(Path.of(member.path().attribute())))) {
+                members.put(label + OF_MEMBER, member.path());
+            }
             if (KeyEquation.isPiece(column)
                     && rules.equations().stream()
                             .anyMatch(each -> KeyEquation.attributes(column).contains(each.name())
@@ -78,14 +90,14 @@ public final class Entity {
             }
         });
         for (Scalar conjunct : conjuncts) {
-            if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality fixed
+            if (KeyTerm.of(StoredConditions.asStored(conjunct)) instanceof KeyTerm.Equality fixed
                     && fixed.values().size() == 1
                     && KeyTerm.time(conjunct) == null) {
                 constants.put(fixed.attribute(), fixed.values().get(0));
             }
         }
         addInOrder(rules.equations().stream()
-                .map(each -> new KeyEquation(each.key(), withPieces(each.value()), each.unless()))
+                .map(each -> new KeyEquation(each.key(), withPieces(each.value()), each.unless(), each.isRelied()))
                 .toList());
     }
 
@@ -121,16 +133,49 @@ public final class Entity {
         }
     }
 
+    /** Whether it is the name under which a write carries a piece or a member. */
     public static boolean isPiece(String attribute) {
-        return attribute.endsWith(OF_PIECE);
+        return attribute.endsWith(OF_PIECE) || attribute.endsWith(OF_MEMBER);
+    }
+
+    /** The path of the member that a write carries under a name, or null. */
+    public @Nullable Path member(String attribute) {
+        return members.get(attribute);
+    }
+
+    /** The attribute in which a carried value ends. */
+    public String holderOf(String attribute) {
+        return members.containsKey(attribute) ? members.get(attribute).attribute() : attribute;
+    }
+
+    /** The type of the column that a write carries under a name, or null. */
+    public @Nullable TypedColumn typeOf(String attribute) {
+        return rules.typed().stream()
+                .filter(column -> attribute.equals(attributeOf(column)))
+                .map(TypedColumn::of)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The same for the column that shows a path. */
+    public @Nullable TypedColumn typeOf(Path path) {
+        Scalar stored = new Scalar.Attribute(path);
+        return rules.typed().stream()
+                .filter(column -> TypedColumn.strip(column).equals(stored))
+                .map(TypedColumn::of)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The attribute under which a write carries a column of the view, or null if the view computes it. */
     public @Nullable String attributeOf(Scalar column) {
-        return pieces.keySet().stream()
-                .filter(name -> pieces.get(name).equals(column))
+        Scalar stored = TypedColumn.strip(column);
+        return Stream.concat(
+                        pieces.keySet().stream().filter(name -> pieces.get(name).equals(stored)),
+                        members.keySet().stream()
+                                .filter(name -> new Scalar.Attribute(members.get(name)).equals(stored)))
                 .findFirst()
-                .orElse(KeyEquation.nameOf(column));
+                .orElse(KeyEquation.nameOf(stored));
     }
 
     /** The reverse of {@link #attributeOf}. */
@@ -221,6 +266,8 @@ public final class Entity {
     public Item insert(Item row, Arguments arguments) {
         Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
         attributes.values().removeIf(value -> rules.isClause() && !Truth.isKnown(value));
+        members.forEach(
+                (name, path) -> MapMembers.put(attributes, path, attributes.remove(name), typeOf(path), arguments));
         Stream.of(constants, rules.defaults())
                 .forEach(values -> values.forEach((name, value) ->
                         attributes.computeIfAbsent(name, absent -> value.evaluate(Row.EMPTY, arguments))));
@@ -313,6 +360,9 @@ public final class Entity {
             attributes.compute(name, (same, old) -> value);
         }
         Item carrying = Item.of(Map.copyOf(attributes));
+        if (!repairs) {
+            requireEntries(carrying, isDue, arguments);
+        }
         pieces.forEach((name, piece) -> {
             Scalar given = text(new Scalar.Attribute(Path.of(name)));
             if (ScalarFunctions.NOT_EQUAL.of(piece, given).isTrue(carrying, arguments)) {
@@ -326,6 +376,43 @@ public final class Entity {
             attributes.remove(name);
         });
         return Item.of(attributes);
+    }
+
+    /** The rules with RELY that give no sort key to an item that has the partition key of their index. A read of that index would miss it. */
+    Stream<KeyEquation> withoutEntry(Item item, Arguments arguments) {
+        Item row = Item.of(Map.copyOf(withPieces(item, item.attributes().keySet(), arguments)));
+        return equations.stream()
+                .filter(each -> each.isRelied()
+                        && sortedBy(each)
+                                .anyMatch(index ->
+                                        index.partitions().stream().allMatch(part -> item.get(part.name()) != null))
+                        && (each.unless() == null || !each.unless().isTrue(row, arguments))
+                        && !Truth.isKnown(each.value().evaluate(row, arguments)));
+    }
+
+    private Stream<KeySchema> sortedBy(KeyEquation equation) {
+        return rules.indexes().stream()
+                .filter(index -> index.sorts().contains(equation.key()) && !key.contains(equation.name()));
+    }
+
+    private void requireEntries(Item row, Predicate<String> isDue, Arguments arguments) {
+        withoutEntry(row, arguments)
+                .filter(each -> row.get(each.name()) == null
+                        && (isDue.test(each.name())
+                                || sortedBy(each)
+                                        .flatMap(index -> index.partitions().stream())
+                                        .anyMatch(part -> isDue.test(part.name()))))
+                .findFirst()
+                .ifPresent(each -> {
+                    throw new QueryException(
+                            QueryErrorCode.NULL_KEY,
+                            making(each.name(), row)
+                                    + ", and its rule has RELY, so reads by that index would miss the row; give each of them a value, or write WHEN "
+                                    + KeyEquation.attributes(each.value()).stream()
+                                            .map(name -> shown(name) + " IS NOT NULL")
+                                            .collect(Collectors.joining(" AND "))
+                                    + " before RELY");
+                });
     }
 
     private static Scalar text(Scalar value) {

@@ -3,6 +3,7 @@ package io.partita.planner.model.entity;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TypedColumn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,8 @@ import java.util.Set;
  * @param defaults the values that a new item gets for attributes that its row leaves out
  * @param stamps the values that each update assigns, unless the statement assigns the attribute itself
  * @param examples values in the form in which the application stores each attribute
+ * @param typed the columns that have a type, as calls of {@link TypedColumn}
+ * @param indexes the keys of the indexes of the table
  * @param unexplained the index keys that the application makes in an unknown way
  * @param isClause whether they come from WITH RULES, and not from the conditions of the view
  */
@@ -27,17 +30,31 @@ public record EntityRules(
         Map<String, Scalar> defaults,
         Map<String, Scalar> stamps,
         Map<String, AttributeValue> examples,
+        List<Scalar> typed,
+        List<KeySchema> indexes,
         Set<String> unexplained,
         boolean isClause) {
     /** The same for a view that reads this one. */
     public EntityRules of(String outer, List<Scalar> conditions) {
-        return new EntityRules(outer, conditions, equations, checks, defaults, stamps, examples, unexplained, isClause);
+        return new EntityRules(
+                outer,
+                conditions,
+                equations,
+                checks,
+                defaults,
+                stamps,
+                examples,
+                typed,
+                indexes,
+                unexplained,
+                isClause);
     }
 
     /** The equations of the primary key alone. */
     public EntityRules ofPrimaryKey(KeySchema key) {
         List<KeyEquation> own =
                 equations.stream().filter(each -> key.contains(each.name())).toList();
-        return new EntityRules(view, members, own, List.of(), defaults, stamps, examples, unexplained, isClause);
+        return new EntityRules(
+                view, members, own, List.of(), defaults, stamps, examples, typed, indexes, unexplained, isClause);
     }
 }

@@ -31,9 +31,14 @@ import org.jspecify.annotations.Nullable;
  * A condition that says how a key attribute is made, such as {@code sk = 'ORDER#' || day || '#' || LOWER(id)}.
  *
  * @param unless the alternative under which an item needs no such key, or null
+ * @param isRelied whether a rule has the word RELY, so that reads may take it for true of an index
  */
 public record KeyEquation(
-        KeyAttribute key, Scalar value, @Nullable Scalar unless) {
+        KeyAttribute key, Scalar value, @Nullable Scalar unless, boolean isRelied) {
+    KeyEquation(KeyAttribute key, Scalar value, @Nullable Scalar unless) {
+        this(key, value, unless, false);
+    }
+
     private static final Object SPLIT_PART = FunctionLibrary.get("SPLIT_PART").operator();
     private static final Object SUBSTRING = FunctionLibrary.get("SUBSTRING").operator();
 
@@ -161,7 +166,7 @@ public record KeyEquation(
     }
 
     /** Whether a scalar cuts a fixed piece out of an attribute. */
-    static boolean isPiece(Scalar scalar) {
+    public static boolean isPiece(Scalar scalar) {
         return scalar instanceof Scalar.Call call
                 && (call.function() == SPLIT_PART || call.function() == SUBSTRING)
                 && nameOf(call.operands().get(0)) != null
@@ -183,9 +188,13 @@ public record KeyEquation(
                 : scalar;
     }
 
-    /** The rule {@code key = value WHEN condition}. */
-    public static KeyEquation when(KeyAttribute key, Scalar value, Scalar condition) {
-        return new KeyEquation(key, value, ScalarFunctions.NOT.of(ScalarFunctions.IS_TRUE.of(condition)));
+    /** The rule {@code key = value [WHEN condition] [RELY]}. */
+    public static KeyEquation ofRule(KeyAttribute key, Scalar value, @Nullable Scalar condition, boolean isRelied) {
+        return new KeyEquation(
+                key,
+                value,
+                condition == null ? null : ScalarFunctions.NOT.of(ScalarFunctions.IS_TRUE.of(condition)),
+                isRelied);
     }
 
     /** The conjuncts of the WHEN of a rule. */

@@ -7,7 +7,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
-import io.partita.planner.model.form.ExampleForm;
+import io.partita.planner.model.expression.Tuple;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Turns a map of the columns of an entity view into the attributes that a write carries, in their stored forms.
  *
  * @param attributes by the names of the columns that take a value; null if the view shows all attributes
+ * @param forms by attribute; each reads the given value as its only column
  */
-public record RowOfView(String view, @Nullable Map<String, String> attributes, Map<String, ExampleForm> forms)
+public record RowOfView(String view, @Nullable Map<String, String> attributes, Map<String, Scalar> forms)
         implements ScalarFunction {
     @Override
     public String symbol() {
@@ -45,10 +46,8 @@ public record RowOfView(String view, @Nullable Map<String, String> attributes, M
                         "the view " + view + " has no column " + column + " that takes a value; it has "
                                 + String.join(", ", attributes.keySet()));
             }
-            ExampleForm form = forms.get(attribute);
-            item.put(
-                    attribute,
-                    form == null ? value : form.of(new Scalar.Constant(value)).evaluate(row, arguments));
+            Scalar form = forms.get(attribute);
+            item.put(attribute, form == null ? value : form.evaluate(new Tuple(value), arguments));
         });
         return AttributeValue.of(item);
     }

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.form.StoredTime;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
@@ -169,8 +170,10 @@ public final class SolvedKey {
                             .orElse(null);
             for (Scalar input : List.of(part, cased)) {
                 Optional<Scalar> beginning = terms.beginning(input);
-                Optional<Scalar> low = beginning.or(() -> terms.bound(input, true));
-                Optional<Scalar> high = beginning.or(() -> terms.bound(input, false));
+                Optional<Scalar> low =
+                        beginning.or(() -> terms.bound(input, true).map(StoredTime::inText));
+                Optional<Scalar> high =
+                        beginning.or(() -> terms.bound(input, false).map(StoredTime::inText));
                 if (low.isPresent() || high.isPresent()) {
                     MadeBound.Layout layout = new MadeBound.Layout(
                             following,
@@ -206,7 +209,7 @@ public final class SolvedKey {
 
     /** Whether the qualifying items are in the order of a value when they are in that of a key. */
     public boolean orders(KeyAttribute key, Scalar value) {
-        Scalar input = SourceName.strip(value);
+        Scalar input = SourceName.strip(StoredConditions.order(value));
         if (!key.equals(equation.key())
                 || open.isEmpty()
                 || !isOne()

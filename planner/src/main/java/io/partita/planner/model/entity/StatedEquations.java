@@ -98,7 +98,9 @@ public final class StatedEquations {
     }
 
     public EntityRules rules(String view) {
-        return new EntityRules(view, members(), equations, checks, Map.of(), Map.of(), Map.of(), Set.of(), false);
+        return new EntityRules(
+                view, members(), equations, checks, Map.of(), Map.of(), Map.of(), List.of(), List.of(), Set.of(),
+                false);
     }
 
     /** An item is a member if it meets the plain conditions, and its primary key has the labels of the entity. */

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KeyTerm;
@@ -18,49 +19,105 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that one read may take for true, in order to reach a key. It then misses the members that break them, as the application's own read does.
- * The rules of an index count only if the query asks for something that the index is made of.
+ * The rules of an index count only with the word RELY, and if the query asks for something that the index is made of.
  */
 public final class TrustedRules {
     private final EntityRules rules;
+    private final TableDefinition table;
+
+    /** Those of the read, on the stored values. */
     private final List<Scalar> conjuncts;
+
     private final KnownValues known;
 
-    private TrustedRules(EntityRules rules, List<Scalar> conjuncts, KnownValues known) {
+    private TrustedRules(EntityRules rules, TableDefinition table, List<Scalar> conjuncts, KnownValues known) {
         this.rules = rules;
-        this.conjuncts = conjuncts;
+        this.table = table;
+        this.conjuncts = conjuncts.stream()
+                .flatMap(each -> each.has(TypedColumn::is) ? StoredConditions.of(each).stream() : Stream.of(each))
+                .toList();
         this.known = known;
     }
 
     /**
-     * The equations and checks as conditions.
+     * The equations and checks as conditions, and what the conjuncts on typed columns say of the stored values.
      *
      * @param ordered the attributes by which the rows are wanted in order
      */
     public static List<Scalar> of(
             EntityRules rules, TableDefinition table, List<Scalar> conjuncts, Set<String> ordered, KnownValues known) {
-        TrustedRules trusted = new TrustedRules(rules, conjuncts, known);
+        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known);
+        Stream<Scalar> equations = trusted.asked(ordered)
+                .filter(trusted::isTrusted)
+                .map(each -> ScalarFunctions.EQUAL.of(each.attribute(), each.value()));
+        Stream<Scalar> checks = Stream.concat(
+                        rules.checks().stream(), rules.typed().stream().flatMap(StoredConditions::checks))
+                .filter(trusted::claimsNoIndexKey);
+        return Stream.of(equations, checks, trusted.conjuncts.stream().filter(each -> !conjuncts.contains(each)))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /** What would let the conjuncts reach an index: the word RELY in the rules that make its keys. */
+    public static Optional<String> advice(
+            @Nullable EntityRules rules, TableDefinition table, List<Scalar> conjuncts, KnownValues known) {
+        if (rules == null) {
+            return Optional.empty();
+        }
+        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known);
+        String keys = trusted.asked(Set.of())
+                .filter(each -> !trusted.isTrusted(each))
+                .map(KeyEquation::name)
+                .collect(Collectors.joining(" and "));
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the word RELY after the rules for " + keys + " in the view, once CHECK VIEW "
+                        + rules.view() + " lists no item");
+    }
+
+    private boolean isTrusted(KeyEquation equation) {
+        return equation.isRelied() || table.key().contains(equation.name());
+    }
+
+    /** The equations of the primary key, and of the indexes for whose inputs the read asks. */
+    private Stream<KeyEquation> asked(Set<String> ordered) {
         Set<String> asked = new HashSet<>(ordered);
+        if (rules.typed().stream()
+                .map(TypedColumn::strip)
+                .map(KeyEquation::nameOf)
+                .filter(Objects::nonNull)
+                .anyMatch(ordered::contains)) {
+            // A typed column reads the key only to name its item.
+            table.key().attributes().forEach(key -> asked.remove(key.name()));
+        }
         asked.addAll(AttributePaths.of(conjuncts.stream()
                         .filter(each -> !rules.members().contains(each))
                         .toList())
                 .attributes());
-        asked.removeAll(trusted.madeOf(table.key().partitions()));
-        Set<String> keys = KeyEquation.keys(table)
-                .filter(key ->
-                        key.equals(table.key()) || !Collections.disjoint(trusted.madeOf(key.attributes()), asked))
+        asked.removeAll(madeOf(table.key().partitions()));
+        return KeyEquation.keys(table)
+                .filter(key -> key.equals(table.key()) || !Collections.disjoint(madeOf(key.attributes()), asked))
                 .flatMap(key -> key.attributes().stream())
                 .map(KeyAttribute::name)
-                .collect(Collectors.toSet());
-        Stream<Scalar> equations = keys.stream()
+                .distinct()
                 .sorted()
-                .flatMap(key -> trusted.applying(key).stream())
-                .map(each -> ScalarFunctions.EQUAL.of(each.attribute(), each.value()));
-        return Stream.concat(equations, rules.checks().stream()).toList();
+                .flatMap(key -> applying(key).stream());
+    }
+
+    /** A check holds only for the members that have its attributes. As a condition, it would put all members into an index on one of them. */
+    private boolean claimsNoIndexKey(Scalar check) {
+        Set<String> present = madeOf(table.key().attributes());
+        return KeyEquation.attributes(check).stream()
+                .allMatch(name -> present.contains(name)
+                        || Presence.isImplied(conjuncts, name)
+                        || rules.indexes().stream().noneMatch(index -> index.contains(name)));
     }
 
     /** Some key attributes, and all that their equations read. */

@@ -182,6 +182,14 @@ public final class TimeForm {
         return zoned.matches() ? text(kept, zoned) : AttributeValue.of(local(kept.atZone(arguments.timeZone()), form));
     }
 
+    /** A time in the form of an example, with all its digits. A local time stays as it is, also one that clocks skip. */
+    static AttributeValue spelt(String time, StringValue example, Arguments arguments) {
+        Matcher local = LOCAL.matcher(example.value());
+        return local.matches()
+                ? AttributeValue.of(local(LocalDateTime.parse(time).atZone(ZoneOffset.UTC), local))
+                : likeExample(new StringValue(time), example, false, "", arguments);
+    }
+
     /** Returns an instant as a local time if it replaces one, because the application may be unable to read a zone. */
     public static StringValue ofKind(StringValue time, AttributeValue stored, Arguments arguments) {
         return stored instanceof StringValue text

@@ -4,6 +4,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.TypedColumn;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -107,6 +108,7 @@ public final class Presence {
         }
         return scalar instanceof Scalar.Call call
                 && (call.function() instanceof Coercion
+                        || call.function() instanceof TypedColumn
                         || call.function() == ScalarFunctions.SIZE
                         || call.function() == ScalarFunctions.TIME_ORDER)
                 && reads(call.operands().get(0), attribute);

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.entity.SolvedKey;
+import io.partita.planner.model.entity.StoredConditions;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.KeyFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -67,6 +68,7 @@ final class KeyInversion {
         Set<Scalar> inverted = new LinkedHashSet<>();
         for (Scalar conjunct : conjuncts) {
             inverted.addAll(PredicateSimplifier.conjunctsOf(inverted(conjunct)));
+            StoredConditions.filter(conjunct).forEach(inverted::add);
         }
         if (!table.isSqlTable()) {
             inverted.addAll(SolvedKey.implied(conjuncts, table.definition()));
@@ -185,7 +187,7 @@ final class KeyInversion {
 
     /** The attribute in whose order a scalar is, among the items that satisfy the conjuncts; or null. */
     static @Nullable String orderedBy(Scalar scalar, SqlTable table, List<Scalar> conjuncts, KnownValues known) {
-        if (ComputedKey.unordered(scalar) instanceof Scalar.Attribute attribute) {
+        if (ComputedKey.unordered(StoredConditions.order(scalar)) instanceof Scalar.Attribute attribute) {
             return attribute.path().isTopLevel() ? attribute.path().attribute() : null;
         }
         return ComputedKey.of(scalar, known) instanceof ComputedKey.Rest rest

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Guesses the rules for the attributes that libraries keep by themselves: a version, the times of creation and change, and stored forms. */
 final class AttributeRules {
@@ -30,36 +31,46 @@ final class AttributeRules {
         this.examples = new SampledForms(members).examples();
     }
 
-    /** The rule of an attribute, if it needs one. */
-    Optional<String> of(String attribute) {
+    /** The rule of a column, if it needs one. A column that is no attribute takes only a type. */
+    Optional<String> of(String column, @Nullable TypeGuess type) {
         List<String> parts = new ArrayList<>();
-        AttributeValue example = examples.get(attribute);
-        boolean isTime = example != null && !ExampleForm.isJson(example);
-        boolean isUsual = members.stream()
-                        .filter(item -> Truth.isKnown(item.get(attribute)))
-                        .count()
-                >= EntityGuess.AGREEMENT * members.size();
-        boolean isKept = isUsual && !identity.contains(attribute);
-        if (isKept && VERSION.matcher(attribute).matches() && example == null && isCounter(attribute)) {
-            parts.add("DEFAULT 1 ON UPDATE COALESCE(" + ProposalText.name(attribute) + ", 0) + 1");
-        } else if (isUsual && isTime && CREATED.matcher(attribute).matches()) {
+        if (type != null) {
+            parts.add(type.sql());
+        }
+        boolean isTime = type != null && type.type().isTimestamp();
+        boolean isUsual =
+                members.stream().filter(item -> Truth.isKnown(item.get(column))).count()
+                        >= EntityGuess.AGREEMENT * members.size();
+        boolean isKept = isUsual && !identity.contains(column);
+        if (isKept && VERSION.matcher(column).matches() && isCounter(column)) {
+            parts.add("DEFAULT 1 ON UPDATE COALESCE(" + ProposalText.name(column) + ", 0) + 1");
+        } else if (isUsual && isTime && CREATED.matcher(column).matches()) {
             parts.add("DEFAULT CURRENT_TIMESTAMP");
-        } else if (isKept && isTime && CHANGED.matcher(attribute).matches()) {
+        } else if (isKept && isTime && CHANGED.matcher(column).matches()) {
             parts.add("DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP");
         }
-        if (example != null) {
-            parts.add("STORED AS " + ProposalText.literal(example));
+        if (type != null) {
+            type.storedAs().forEach(parts::add);
+        } else if (ExampleForm.isJson(examples.get(column))) {
+            parts.add("STORED AS '{}'");
         }
         return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ProposalText.name(attribute) + " " + String.join(" ", parts));
+                : Optional.of(ProposalText.name(column) + " " + String.join(" ", parts));
     }
 
+    /** A version that looks like a time is one. */
     private boolean isCounter(String attribute) {
-        return members.stream()
+        List<AttributeValue> values = members.stream()
                 .map(item -> item.get(attribute))
                 .filter(Truth::isKnown)
-                .allMatch(value -> value instanceof AttributeValue.NumberValue number
-                        && number.value().stripTrailingZeros().scale() <= 0);
+                .toList();
+        return !examples.containsKey(attribute)
+                && EntitySample.areMost(
+                        values.stream()
+                                .filter(value -> value instanceof AttributeValue.NumberValue number
+                                        && number.value().stripTrailingZeros().scale() <= 0)
+                                .count(),
+                        values.size());
     }
 }

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.catalog.InferredTypes;
+import io.partita.planner.model.expression.Truth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,10 +57,14 @@ final class EntityGuess {
     EntityGuess(EntitySample sample, List<Item> items) {
         this.sample = sample;
         this.items = items;
-        items.get(0).attributes().forEach((name, value) -> {
-            if (sample.mayNameKind(name)
-                    && value instanceof AttributeValue.StringValue text
-                    && items.stream().allMatch(item -> value.equals(item.get(name)))) {
+        InferredTypes.of(items).keySet().stream().filter(sample::mayNameKind).forEach(name -> {
+            List<AttributeValue> values = items.stream()
+                    .map(item -> item.get(name))
+                    .filter(Truth::isKnown)
+                    .toList();
+            if (EntitySample.areMost(values.size(), items.size())
+                    && values.get(0) instanceof AttributeValue.StringValue text
+                    && values.stream().allMatch(text::equals)) {
                 kinds.put(name, text.value());
             }
         });
@@ -77,9 +83,16 @@ final class EntityGuess {
     }
 
     boolean isMember(Item item) {
+        return isMember(item, name -> false);
+    }
+
+    /** @param mayLack whether a member may be without an attribute that names the entity */
+    boolean isMember(Item item, Predicate<String> mayLack) {
         return hasLabels(item)
                 && kinds.entrySet().stream()
-                        .allMatch(kind -> AttributeValue.of(kind.getValue()).equals(item.get(kind.getKey())));
+                        .allMatch(kind -> Truth.isKnown(item.get(kind.getKey()))
+                                ? AttributeValue.of(kind.getValue()).equals(item.get(kind.getKey()))
+                                : mayLack.test(kind.getKey()));
     }
 
     /** Whether its view makes an attribute, and so need not show it. */
@@ -195,8 +208,11 @@ final class EntityGuess {
                 best.add(candidate);
             }
         }
-        if (best.isEmpty()) {
-            return isSame && !endsAfterLabel && KeyText.isLabel(first) ? PartSource.fixed(first) : null;
+        // A word that all keys have does not come from an attribute that some items lack.
+        if (isSame && !endsAfterLabel && KeyText.isLabel(first) && (best.isEmpty() || most < parts.size())) {
+            return PartSource.fixed(first);
+        } else if (best.isEmpty()) {
+            return null;
         }
         noteRivals(key, best);
         return best.get(0);

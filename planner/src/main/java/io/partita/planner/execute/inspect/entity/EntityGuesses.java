@@ -37,12 +37,15 @@ final class EntityGuesses {
         return guesses;
     }
 
-    /** A value with a separator gives a key more parts. Its item still has the labels and the attributes of its entity. */
+    /** A value with a separator gives a key more parts, and an item may lack the name of its kind. It still has the labels and the attributes of its entity. */
     private static boolean areOddItemsOf(EntityGuess few, EntityGuess many, EntitySample sample) {
         Set<String> attributes = InferredTypes.of(few.items).keySet();
         return few.items.size() <= ODD_SHARE * many.items.size()
                 && many.ofPrimaryKey().anyMatch(key -> !key.labels().get(0).isEmpty())
-                && few.items.stream().allMatch(many::isMember)
+                && few.items.stream()
+                        .allMatch(item -> many.isMember(
+                                item,
+                                name -> EntitySample.areMost(many.items.size(), many.items.size() + few.items.size())))
                 && attributes.stream().anyMatch(sample::isData)
                 && InferredTypes.of(many.items).keySet().containsAll(attributes);
     }

@@ -3,6 +3,7 @@ package io.partita.planner.execute.inspect.entity;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Truth;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -27,7 +29,7 @@ final class EntitySample {
     private static final Pattern KIND = Pattern.compile(
             "(?i)__edb_[ev]__|_et|_type|__typename|entity(_?type|_?name)?|_*cls|_*class|__type|discriminator");
 
-    /** These may as well be data, so they divide nothing. */
+    /** These may as well be data, so they divide only items whose keys have no labels. */
     private static final Pattern MAYBE_KIND = Pattern.compile("(?i)type|kind|record_?type");
 
     private static final Pattern GENERIC_KEY =
@@ -51,6 +53,11 @@ final class EntitySample {
                 .flatMap(key -> key.attributes().stream())
                 .filter(key -> !Hidden.isName(key.name()))
                 .forEach(key -> keys.computeIfAbsent(key.name(), name -> KeyText.of(name, items)));
+    }
+
+    /** Whether the exceptions are few enough to be accidents: one in ten, or a single one among four. */
+    static boolean areMost(long some, long all) {
+        return some > 0 && all - some <= Math.max(all / 10, all >= 4 ? 1 : 0);
     }
 
     /** Those of the table come first. */
@@ -111,45 +118,72 @@ final class EntitySample {
         return group.get(0).attributes().keySet().stream().anyMatch(KIND.asMatchPredicate());
     }
 
-    /** An attribute of any name divides a group if the items of each of its values have an attribute of their own. */
+    /** An attribute of any name divides a group if the items of each of its values have an attribute of their own. A few items may have none of those values. */
     private Stream<List<Item>> byDiscriminator(List<Item> group) {
         for (String name : hasKind(group)
                 ? Set.<String>of()
-                : new TreeSet<>(group.get(0).attributes().keySet())) {
-            if (isKey(name)
-                    || name.toLowerCase(Locale.ROOT).matches(".*stat(e|us).*")
-                    || !group.stream().allMatch(item -> item.get(name) instanceof AttributeValue.StringValue)) {
+                : new TreeSet<>(InferredTypes.of(group).keySet())) {
+            if (isKey(name) || name.toLowerCase(Locale.ROOT).matches(".*stat(e|us).*")) {
                 continue;
             }
-            Collection<List<Item>> kinds = group.stream()
-                    .collect(Collectors.groupingBy(item -> item.get(name), LinkedHashMap::new, Collectors.toList()))
+            Collection<List<Item>> all = group.stream()
+                    .collect(Collectors.groupingBy(
+                            item -> Optional.ofNullable(item.get(name))
+                                    .filter(AttributeValue.StringValue.class::isInstance),
+                            LinkedHashMap::new,
+                            Collectors.toList()))
                     .values();
+            List<List<Item>> kinds = all.stream()
+                    .filter(kind ->
+                            kind.size() >= LEAST_OF_KIND && kind.get(0).get(name) instanceof AttributeValue.StringValue)
+                    .toList();
             if (kinds.size() > 1
-                    && kinds.size() <= MOST_KINDS
-                    && kinds.stream().allMatch(kind -> kind.size() >= LEAST_OF_KIND && hasOwnAttribute(kind, group))) {
+                    && all.size() <= MOST_KINDS
+                    && areMost(kinds.stream().mapToInt(List::size).sum(), group.size())
+                    && ((MAYBE_KIND.matcher(name).matches() && !hasLabel(group))
+                            || kinds.stream().allMatch(kind -> hasOwnAttribute(kind, kinds)))) {
                 discriminators.add(name);
-                return kinds.stream();
+                return all.stream();
             }
         }
         return Stream.of(group);
     }
 
-    private boolean hasOwnAttribute(List<Item> kind, List<Item> group) {
-        return kind.get(0).attributes().keySet().stream()
-                .filter(name -> !isKey(name) && kind.stream().allMatch(item -> Truth.isKnown(item.get(name))))
-                .anyMatch(name -> group.stream()
-                                .filter(item -> Truth.isKnown(item.get(name)))
-                                .count()
-                        == kind.size());
+    /** Whether a word in the primary keys says what the items are. */
+    private boolean hasLabel(List<Item> group) {
+        return table.key().attributes().stream()
+                .map(key -> keys.get(key.name()))
+                .anyMatch(key -> {
+                    List<List<String>> labels = group.stream()
+                            .map(item -> labels(key, item, 1))
+                            .distinct()
+                            .toList();
+                    return labels.size() == 1 && labels.get(0).stream().anyMatch(label -> !label.isEmpty());
+                });
+    }
+
+    private boolean hasOwnAttribute(List<Item> kind, List<List<Item>> kinds) {
+        return InferredTypes.of(kind).keySet().stream()
+                .filter(name -> !isKey(name) && areMost(having(name, kind), kind.size()))
+                .anyMatch(name ->
+                        kinds.stream().mapToLong(each -> having(name, each)).sum() == having(name, kind));
+    }
+
+    private static long having(String attribute, List<Item> items) {
+        return items.stream().filter(item -> Truth.isKnown(item.get(attribute))).count();
     }
 
     /** Labels and values take turns in a key, and a sort key may be a label alone. */
     private Stream<List<Item>> byLabels(List<Item> group, KeyText key) {
         int count = parts(key, group.get(0)).size();
         if (count == 1
-                && group.stream()
-                        .anyMatch(item ->
-                                KeyText.wordBefore(parts(key, item).get(0)).isEmpty())
+                && !areMost(
+                        group.stream()
+                                .filter(item -> !KeyText.wordBefore(
+                                                parts(key, item).get(0))
+                                        .isEmpty())
+                                .count(),
+                        group.size())
                 && (isData(key.attribute()) || table.key().partition().name().equals(key.attribute()))) {
             return Stream.of(group);
         }

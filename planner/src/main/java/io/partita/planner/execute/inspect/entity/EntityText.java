@@ -4,13 +4,14 @@ import static io.partita.planner.execute.inspect.entity.ProposalText.free;
 import static io.partita.planner.execute.inspect.entity.ProposalText.literal;
 import static io.partita.planner.execute.inspect.entity.ProposalText.name;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.expression.Truth;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,13 +22,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The statements that create the views of one entity. They are valid in the dialects {@code sql} and {@code postgresql}. */
 final class EntityText {
-    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d(T\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z)?");
 
     private final EntitySample sample;
     private final EntityGuess guess;
@@ -38,7 +37,7 @@ final class EntityText {
     private final Map<String, String> defaults = new TreeMap<>();
 
     /** What each column is, by its name. Those of the primary key come first. */
-    private final Map<String, String> columns = new LinkedHashMap<>();
+    private final Map<String, ProposedColumn> columns = new LinkedHashMap<>();
 
     private final Map<PartSource, String> pieceNames = new HashMap<>();
     private final List<String> key;
@@ -49,11 +48,14 @@ final class EntityText {
         this.sample = sample;
         this.guess = guess;
         this.others = all.stream().filter(other -> !other.equals(guess)).toList();
-        this.rows = guess.items.stream().filter(guess::isMember).toList();
+
         if (others.stream().flatMap(other -> other.items.stream()).noneMatch(guess::hasLabels)) {
             guess.kinds.forEach(
                     (name, kind) -> defaults.compute(name, (same, none) -> sample.namesKind(name) ? null : kind));
         }
+        this.rows = guess.items.stream()
+                .filter(item -> guess.isMember(item, defaults::containsKey))
+                .toList();
         this.attributes = InferredTypes.of(guess.items).keySet();
         taken.addAll(attributes);
         for (KeyAttribute attribute : sample.table.key().attributes()) {
@@ -65,6 +67,24 @@ final class EntityText {
         this.key = List.copyOf(columns.keySet());
         guess.pieces.keySet().forEach(this::add);
         attributes.forEach(this::addAttribute);
+        attributes.stream()
+                .filter(columns::containsKey)
+                .flatMap(attribute -> ProposedColumn.regularMembers(Path.of(attribute), rows))
+                .forEach(this::addMember);
+    }
+
+    private void addMember(Path path) {
+        String sql = PartSource.of(path).sql();
+        ProposedColumn column = ProposedColumn.of(
+                path,
+                rows,
+                guess.templates.stream()
+                        .flatMap(each -> each.parts().stream())
+                        .anyMatch(part -> part.sql().contains(sql)),
+                false);
+        if (column.type() != null) {
+            columns.put(free(path.toString(), taken), column);
+        }
     }
 
     private void add(PartSource part) {
@@ -72,7 +92,7 @@ final class EntityText {
             part.inputs().forEach(this::addAttribute);
         } else if (!pieceNames.containsKey(part)) {
             pieceNames.put(part, free(guess.pieces.get(part), taken));
-            columns.put(pieceNames.get(part), part.sql());
+            columns.put(pieceNames.get(part), ProposedColumn.of(part, rows));
         }
     }
 
@@ -80,7 +100,17 @@ final class EntityText {
     private void addAttribute(String attribute) {
         if (!guess.makes(attribute)
                 || (defaults.containsKey(attribute) && labels().noneMatch(defaults.get(attribute)::equalsIgnoreCase))) {
-            columns.put(attribute, name(attribute));
+            boolean isKey = sample.isKey(attribute);
+            columns.computeIfAbsent(
+                    attribute,
+                    name -> ProposedColumn.of(
+                            Path.of(name),
+                            rows,
+                            isKey
+                                    || guess.templates.stream()
+                                            .flatMap(KeyTemplate::inputs)
+                                            .anyMatch(name::equals),
+                            isKey));
         }
     }
 
@@ -89,11 +119,55 @@ final class EntityText {
         return rows;
     }
 
-    /** How many of them break an equation. */
+    /** How many of them CHECK VIEW would list. */
     long breakingRules() {
         return rows.stream()
-                .filter(row -> !guess.templates.stream().allMatch(each -> each.holds(row)))
+                .filter(row -> !hasRightKeys(row) || !columns.values().stream().allMatch(column -> column.holds(row)))
                 .count();
+    }
+
+    private boolean hasRightKeys(Item row) {
+        return guess.templates.stream().allMatch(each -> each.holds(row));
+    }
+
+    /** Whether reads may use the index of a key: no sampled item breaks its rule, or has an input in another form. */
+    private boolean isReliable(KeyTemplate template) {
+        List<ProposedColumn> inputs = columns.values().stream()
+                .filter(column ->
+                        template.parts().stream().anyMatch(part -> part.sql().contains(column.sql())))
+                .filter(column -> column.type() != null && column.type().isInKey())
+                .toList();
+        return rows.stream()
+                .allMatch(row -> template.holds(row) && inputs.stream().allMatch(input -> input.holds(row)));
+    }
+
+    private boolean isOfIndex(KeyTemplate template) {
+        return !sample.table.key().contains(template.key().attribute());
+    }
+
+    /** A member that has the partition key of an index and lacks an input of its sort key is not in the index. The condition says so to reads. */
+    private Stream<String> conditions(KeyTemplate template) {
+        List<Item> unsorted = rows.stream()
+                .filter(row ->
+                        template.guard() == null || template.guard().test().test(row))
+                .filter(row -> sample.table.indexes().stream()
+                        .map(IndexDefinition::key)
+                        .anyMatch(index -> index.sorts().stream()
+                                        .anyMatch(sort -> sort.name()
+                                                .equals(template.key().attribute()))
+                                && index.partitions().stream().allMatch(part -> row.get(part.name()) != null)))
+                .toList();
+        Stream<String> present = template.parts().stream()
+                .filter(part -> isOfIndex(template) && unsorted.stream().anyMatch(row -> part.of(row) == null))
+                .flatMap(part -> part.inputs().stream()
+                                        .anyMatch(input ->
+                                                unsorted.stream().anyMatch(row -> !Truth.isKnown(row.get(input))))
+                                && !part.sql().contains(".")
+                        ? part.inputs().stream().map(ProposalText::name)
+                        : Stream.of("(" + part.sql() + ")"))
+                .map(value -> value + " IS NOT NULL");
+        return Stream.concat(Stream.ofNullable(template.guard()).map(KeyGuard::sql), present)
+                .distinct();
     }
 
     /** What the entity is called: its kind, or the most telling label of its keys. */
@@ -120,7 +194,9 @@ final class EntityText {
                 .distinct()
                 .forEach(conditions::add);
         List<String> rules = rules();
-        return "CREATE VIEW " + name(view) + " AS SELECT " + (columns.isEmpty() ? "*" : list(columns)) + " FROM "
+        Map<String, String> shown = new LinkedHashMap<>();
+        columns.forEach((label, column) -> shown.put(label, column.sql()));
+        return "CREATE VIEW " + name(view) + " AS SELECT " + (columns.isEmpty() ? "*" : list(shown)) + " FROM "
                 + name(sample.table.name())
                 + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions))
                 + " WITH RULES (" + String.join(", ", rules) + ")";
@@ -157,50 +233,21 @@ final class EntityText {
     private List<String> rules() {
         List<String> rules = new ArrayList<>();
         for (KeyTemplate each : guess.templates) {
-            if (each.labels().size() > 1
-                    || !sample.table.key().contains(each.key().attribute())) {
-                rules.add(name(each.key().attribute()) + " = " + value(each)
-                        + (each.guard() == null ? "" : " WHEN " + each.guard().sql()));
+            if (each.labels().size() > 1 || isOfIndex(each)) {
+                String when = conditions(each).collect(Collectors.joining(" AND "));
+                rules.add(name(each.key().attribute()) + " = " + value(each) + (when.isEmpty() ? "" : " WHEN " + when)
+                        + (isOfIndex(each) && isReliable(each) ? " RELY" : ""));
             }
         }
         guess.unexplained.forEach(name -> rules.add(name(name) + " UNEXPLAINED"));
-        guess.templates.stream()
-                .flatMap(KeyTemplate::inputs)
-                .filter(input -> !sample.isKey(input))
-                .distinct()
-                .flatMap(this::check)
-                .forEach(rules::add);
+
         defaults.forEach((name, kind) -> rules.add(name(name) + " DEFAULT " + literal(kind)));
         Set<String> identity =
                 new HashSet<>(guess.ofPrimaryKey().flatMap(KeyTemplate::inputs).toList());
         sample.table.key().attributes().forEach(attribute -> identity.add(attribute.name()));
         AttributeRules ofAttributes = new AttributeRules(rows, identity);
-        attributes.stream()
-                .filter(name -> !guess.makes(name))
-                .flatMap(name -> ofAttributes.of(name).stream())
-                .forEach(rules::add);
+        columns.forEach((label, column) -> ofAttributes.of(label, column.type()).ifPresent(rules::add));
         return rules;
-    }
-
-    /** With a known type, a parameter makes one key. With a known length, the key is in the order of the value. */
-    private Stream<String> check(String input) {
-        List<AttributeValue> values =
-                rows.stream().map(row -> row.get(input)).filter(Truth::isKnown).toList();
-        if (!values.stream().allMatch(AttributeValue.StringValue.class::isInstance)) {
-            return Stream.of(AttributeType.N, AttributeType.BOOL)
-                    .filter(type -> values.stream().allMatch(value -> value.type() == type))
-                    .map(type -> "CHECK (attribute_type(" + name(input) + ", '" + type + "'))");
-        }
-        List<String> shapes = values.stream()
-                .map(KeyText::text)
-                .map(text -> TIME.matcher(text).matches() ? text.replaceAll("\\d", "_") : "")
-                .distinct()
-                .toList();
-        return Stream.of("CHECK ("
-                + (shapes.size() == 1 && !shapes.get(0).isEmpty()
-                        ? name(input) + " LIKE " + literal(shapes.get(0))
-                        : "attribute_type(" + name(input) + ", 'S')")
-                + ")");
     }
 
     private String value(KeyTemplate template) {
@@ -235,10 +282,23 @@ final class EntityText {
         List<String> notes = new ArrayList<>(guess.doubts);
         guess.unexplained.forEach(name -> notes.add(
                 "no attribute explains the index key " + name + ", so writes cannot keep it right; add its rule"));
-        if (breakingRules() > 0) {
-            notes.add("keys break the rules in " + breakingRules() + " of the sampled items; CHECK VIEW " + name(view)
+        long stale = rows.stream().filter(row -> !hasRightKeys(row)).count();
+        if (stale > 0) {
+            notes.add("keys break the rules in " + stale + " of the sampled items; CHECK VIEW " + name(view)
                     + " lists all");
         }
+        guess.templates.stream()
+                .filter(each -> isOfIndex(each) && !isReliable(each))
+                .forEach(each -> notes.add("reads do not use the index key "
+                        + each.key().attribute() + "; repair its items, and then add RELY to its rule"));
+        columns.forEach((label, column) -> {
+            long unfit = rows.stream().filter(row -> !column.takes(row)).count();
+            if (unfit > 0) {
+                notes.add(label + " is no " + column.type().sql() + " in " + unfit
+                        + " of the sampled items, so a statement fails if it reads that value; CHECK VIEW " + name(view)
+                        + " lists all");
+            }
+        });
         if (others.stream()
                 .anyMatch(other -> overlaps(other) && exclusion(other).findAny().isEmpty())) {
             notes.add(
@@ -279,12 +339,12 @@ final class EntityText {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         names.addAll(key);
         shown.put(free("place", names), "list_place");
-        InferredTypes.of(elements).forEach((member, type) -> {
+        InferredTypes.of(elements).keySet().forEach(member -> {
             String value = "list_element." + name(member);
-            boolean isScalar = type == SqlType.NUMBER || type == SqlType.STRING || type == SqlType.BOOLEAN;
+            TypeGuess type = TypeGuess.of(member, elements.stream().map(element -> element.get(member)), false);
             shown.put(
                     names.add(member) ? member : free(attribute + "_" + member, names),
-                    isScalar ? "TRY_CAST(" + value + " AS " + type.name() + ")" : value);
+                    type == null ? value : "CAST(" + value + " AS " + type.sql() + ")");
         });
         return "CREATE VIEW " + name(view) + " AS SELECT " + list(shown) + " FROM " + name(parent)
                 + " parent, UNNEST(parent." + name(attribute) + ") AS list_element AT list_place";

@@ -34,16 +34,14 @@ record KeyText(String attribute, String separator) {
                 .map(item -> text(item.get(attribute)))
                 .filter(Objects::nonNull)
                 .toList();
-        return new KeyText(
-                attribute,
-                values.stream().anyMatch(value -> value.contains("#"))
-                        ? "#"
-                        : values.stream()
-                                .map(LABELLED::matcher)
-                                .filter(Matcher::matches)
-                                .map(match -> match.group(1))
-                                .findFirst()
-                                .orElse("#"));
+        List<String> others = values.stream()
+                .filter(value -> !value.contains("#"))
+                .map(LABELLED::matcher)
+                .filter(Matcher::matches)
+                .map(match -> match.group(1))
+                .toList();
+        long usual = values.stream().filter(value -> value.contains("#")).count();
+        return new KeyText(attribute, EntitySample.areMost(others.size(), others.size() + usual) ? others.get(0) : "#");
     }
 
     /** A value as a key would have it, or null if it cannot be a part of one. */

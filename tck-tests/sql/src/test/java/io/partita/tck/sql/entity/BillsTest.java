@@ -28,7 +28,7 @@ class BillsTest {
     void fill() throws SQLException {
         try (Client client = new Client(amazon.url()).script("""
     CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY, GLOBAL INDEX gsi1 (gsi1pk STRING PARTITION KEY))
-    INSERT INTO app (pk, sk, gsi1pk, id, status, text) SELECT 'U#u' || n, 'P', 'S#OPEN', 'u' || n, 'OPEN', REPEAT('x', 3000) FROM generate_series(1, 300) g (n)
+    INSERT /*+ IN_PARTS */ INTO app (pk, sk, gsi1pk, id, status, text) SELECT 'U#u' || n, 'P', 'S#OPEN', 'u' || n, 'OPEN', REPEAT('x', 3000) FROM generate_series(1, 300) g (n)
     CREATE VIEW users AS SELECT id, status FROM app WHERE sk = 'P' WITH RULES (pk = 'U#' || id, gsi1pk = 'S#' || status)""")) {
             assertThat(client.run("SELECT status FROM users WHERE id = 'u1'")).containsExactly("OPEN");
         }
@@ -86,7 +86,7 @@ class BillsTest {
                 "DELETE FROM users",
                 "UPDATE users SET status = 'PAID'",
                 "UPDATE /*+ JOB(j) */ users SET status = 'PAID'",
-                "INSERT INTO users SELECT 'v' || n, 'NEW' FROM generate_series(1, 300) g (n)"
+                "INSERT /*+ IN_PARTS */ INTO users SELECT 'v' || n, 'NEW' FROM generate_series(1, 300) g (n)"
             })
     void writesStopAtTheBudget(String statement) throws SQLException {
         try (Client client = fresh("maxWriteUnits=100")) {

@@ -81,7 +81,7 @@ class EnhancedClientTest {
                         .credentialsProvider(
                                 StaticCredentialsProvider.create(AwsBasicCredentials.create("id", "secret")))
                         .build();
-                Client client = new Client(amazon.url())
+                Client client = new Client(amazon.url() + "&consistentReads=false")
                         .script(
                                 "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY, GLOBAL INDEX gsi1 (gpk STRING PARTITION KEY, gsk STRING SORT KEY))")) {
             DynamoDbTable<Bean> table =

@@ -31,10 +31,10 @@ class EntityRulesTest {
     INSERT INTO app VALUE {'pk': 'U#1', 'sk': 'O#8', 'id': '1', 'nr': 8, 'status': 'PAID', 'gsi1pk': 'OPEN'}
     INSERT INTO app VALUE {'pk': 'U#9', 'sk': 'O#001', 'id': '9', 'nr': 1, 'status': 'PAID'}
     CREATE VIEW users AS SELECT id, email FROM app WHERE begins_with(pk, 'U#') AND sk = 'P' \
-        WITH RULES (pk = 'U#' || id, gsi1pk = 'E#' || email, version DEFAULT 1 ON UPDATE COALESCE(version, 0) + 1, \
+        WITH RULES (pk = 'U#' || id, gsi1pk = 'E#' || email RELY, version DEFAULT 1 ON UPDATE COALESCE(version, 0) + 1, \
         CHECK (attribute_type(id, 'S')))
     CREATE VIEW orders AS SELECT id, nr, status FROM app WHERE begins_with(pk, 'U#') AND begins_with(sk, 'O#') \
-        WITH RULES (pk = 'U#' || id, sk = 'O#' || LPAD('' || nr, 3, '0'), gsi1pk = 'OPEN' WHEN status = 'OPEN')
+        WITH RULES (pk = 'U#' || id, sk = 'O#' || LPAD('' || nr, 3, '0'), gsi1pk = 'OPEN' WHEN status = 'OPEN' RELY)
     CREATE VIEW hiding AS SELECT id, email FROM app WHERE pk = 'U#' || id AND sk = 'P' AND gsi1pk = 'E#' || email""";
 
     private static final String ORPHANS =

@@ -44,7 +44,7 @@ class KilledJobTest {
         try (amazon;
                 Client client = new Client(amazon.url() + "&scanPolicy=allow")) {
             client.script(
-                    "CREATE TABLE prices (id NUMBER PARTITION KEY)\nUPSERT INTO prices (id, total) SELECT n, n FROM generate_series(1, "
+                    "CREATE TABLE prices (id NUMBER PARTITION KEY)\nUPSERT /*+ IN_PARTS */ INTO prices (id, total) SELECT n, n FROM generate_series(1, "
                             + ITEMS + ") g (n)");
             amazon.with(this::disturb);
             Path log = directory.resolve("log");

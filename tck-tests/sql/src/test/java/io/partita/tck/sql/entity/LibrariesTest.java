@@ -68,6 +68,12 @@ class LibrariesTest {
             assertThat(Proposals.of(client, "app", "notes"))
                     .as(proposal)
                     .containsExactly("the sample is the whole table");
+            assertThat(proposal).contains("status RELY", "due TIMESTAMPTZ STORED AS", "nr NUMBER");
+            assertThat(
+                            client.run(
+                                    "SELECT nr FROM " + view
+                                            + " WHERE status = 'OPEN' AND due >= '2026-03-03 10:00:00' AND due < '2026-03-09 10:00:00' ORDER BY due"))
+                    .containsExactly("3", "6");
             client.script("""
       INSERT INTO @ (buyer, nr, status, due, note) VALUES ('u1', 1234, 'PAID', TIMESTAMP '2027-01-02 03:04:05.678912', NULL)
       UPDATE @ SET status = 'PAID', due = due + INTERVAL '1' DAY, note = NULL WHERE buyer = 'u1' AND nr = 1

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.sql.estimates.Client;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +109,11 @@ class ProposalsTest {
     'sk': ['ORDER_', 'CART_'][n % 2] || (100 + n); app_cart app_order
     'sk': ['order_', 'cart_'][n % 2] || n, 'nr': n; app_cart app_order
     'sk': 'x' || n, 'species': ['Cat', 'Dog'][n % 2], 'lives': [9, MISSING][n % 2], 'tricks': [MISSING, 2][n % 2]; app_cat app_dog
+    'sk': 'x' || n, 'type': ['cat', 'dog'][n % 2]; app_cat app_dog
+    'sk': 'x' || n, 'type': CASE WHEN n = 5 THEN MISSING ELSE ['cat', 'dog'][n % 2] END; app_cat app_dog app_item
+    'sk': 'x' || n, 'species': CASE WHEN n = 1 THEN 'Eel' ELSE ['Cat', 'Dog'][n % 2] END, 'lives': [9, MISSING][n % 2], 'tricks': [MISSING, 2][n % 2]; app_cat app_dog app_eel
+    'sk': 'PET#' || n, 'type': ['cat', 'dog'][n % 2]; app_pet
+    'sk': CASE WHEN n = 5 THEN 'x#1' ELSE ['ORDER:', 'CART:'][n % 2] || n END; app_cart app_order app_item
     'sk': 'x' || n, 'colour': ['red', 'blue'][n % 2]; app_item
     'sk': 'TAG#' || n || CASE WHEN n = 5 THEN '#b' ELSE '' END, 'hits': 1; app_tag
     """)
@@ -121,6 +127,48 @@ class ProposalsTest {
             shown += client.run("SELECT * FROM " + view).size();
         }
         assertThat(shown).as(proposal).isEqualTo(60);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+    type; `'day': '2026-01-05', 'nr': 'o0', 'total': 1`; 121
+    type; `'type': 'ORDER', 'day': '2026-01-05', 'nr': 'o0', 'total': '1'`; 121
+    type; `'type': NULL, 'day': 20260105, 'nr': 'o0', 'total': 'none'`; 121
+    type; `'type': 'ORDER'`; 121
+    _type; `'day': '2026-01-05', 'nr': 'o0', 'total': 1`; 120
+    """)
+    void oneIrregularItemLeavesTheProposalAsItIs(String kind, String attributes, String shown) throws SQLException {
+        client.script("""
+    INSERT INTO app (pk, sk, @, id) SELECT 'USER#u' || n, 'PROFILE', 'USER', 'u' || n FROM generate_series(0, 39) g (n)
+    INSERT INTO app (pk, sk, @, id, day, nr, total) SELECT 'USER#u' || n % 40, 'ORDER#2026-01-0' || (1 + n % 9) || '#o' || n, 'ORDER', 'u' || n % 40, \
+        '2026-01-0' || (1 + n % 9), 'o' || n, n FROM generate_series(1, 120) g (n)""".replace("@", kind));
+        List<String> regular = Proposals.of(client, "app", "statement");
+        client.run(
+                "INSERT INTO app VALUE {'pk': 'USER#u0', 'sk': 'ORDER#2026-01-05#o0', 'id': 'u0', " + attributes + "}");
+        assertThat(Proposals.of(client, "app", "statement")).isEqualTo(regular);
+        assertThat(Proposals.create(client, "app")).contains("begins_with(sk, 'ORDER#')", "total NUMBER", "day DATE");
+        assertThat(client.run("SELECT COUNT(*) FROM app_order")).containsExactly(shown);
+        assertThat(Proposals.of(client, "app", "breaking_rules").get(0))
+                .isEqualTo(String.valueOf(client.run("CHECK VIEW app_order").size()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+    seen; 1767225600 + n; seen TIMESTAMPTZ STORED AS 1577836800)
+    customerId; 1767225600 + n; "customerId" NUMBER)
+    seen; '2026-01-01 10:00:0' || n % 9; seen TIMESTAMP STORED AS '2020-01-01 00:00:00')
+    seen; '2026-01-01T10:00:00+0' || n % 3 || ':00'; seen TIMESTAMPTZ)
+    zip; CASE WHEN n < 9 THEN n ELSE '0' || n END; zip TEXT)
+    done; n > 5; done BOOLEAN)
+    data; [n, 'word'][n % 2]; RULES ()
+    data; '{"n": ' || n || '}'; data STORED AS '{}')
+    scores; {'u' || n: 1}; RULES ()
+    """)
+    void aColumnGetsTheTypeOfMostOfItsValues(String name, String value, String rules) throws SQLException {
+        client.run("INSERT INTO app SELECT VALUE {'pk': 'p' || n, 'sk': 'x', '" + name + "': " + value
+                + "} FROM generate_series(1, 30) g (n)");
+        assertThat(Proposals.create(client, "app")).endsWith(rules);
+        assertThat(client.run("SELECT * FROM app_x")).hasSize(30);
     }
 
     @Test
