@@ -305,4 +305,23 @@ final class DataViewTest {
         page.click("Create app_order").shows("7 items");
         assertThat(scene.sql("SELECT SUM(total) FROM app_order")).isEqualTo("280");
     }
+
+    @Test
+    void aProposalOffersCreateOnlyWhereItCanWork() throws Exception {
+        scene.sql(
+                "CREATE TABLE app (pk STRING PARTITION KEY)",
+                "INSERT INTO app (pk, lines) SELECT 'CART#' || n, [{'qty': n}] FROM generate_series(1, 5) g (n)");
+        Browser page = scene.open("Data")
+                .click("Entities")
+                .shows("Needs the view app_cart")
+                .lacks("Create app_cart_lines");
+        page.click("Create app_cart")
+                .shows("Open as SQL")
+                .back()
+                .shows("app_cart exists")
+                .lists("section.part button", "Create app_cart_lines");
+        page.type("Statement of app_cart", "CREATE VIEW carts AS SELECT pk FROM app")
+                .lists("section.part button", "Create app_cart", "Create app_cart_lines");
+        page.click("Create app_cart_lines").shows("Open as SQL", "qty");
+    }
 }
