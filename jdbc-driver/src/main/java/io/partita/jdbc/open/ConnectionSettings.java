@@ -93,7 +93,7 @@ public final class ConnectionSettings {
         }
         return switch (property) {
             case WRITE_LOCKS -> String.valueOf(hasEngineDefaults());
-            case CONSISTENT_READS -> String.valueOf(!is(ConnectionProperty.CACHE) && hasEngineDefaults());
+            case CONSISTENT_READS -> String.valueOf(!is(ConnectionProperty.CACHE) && dialect.isSql());
             case SCAN_POLICY ->
                 !isSet(ConnectionProperty.SCAN_LIMIT_UNITS) && hasEngineDefaults() ? "auto" : property.defaultValue();
             case SCAN_LIMIT_UNITS ->

@@ -140,7 +140,8 @@ class ConnectionUrlTest {
 
     @Test
     void defaultsAreThoseOfTheQueryLayer() {
-        assertThat(ConnectionSettings.DEFAULT.options()).isEqualTo(SessionOptions.DEFAULT);
+        assertThat(ConnectionSettings.DEFAULT.options())
+                .isEqualTo(SessionOptions.DEFAULT.withConsistentReads(true).withScanLimitUnits(20_000));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.shell.session.DatabaseAddress;
@@ -46,7 +47,7 @@ final class EndpointAddress {
         }
         for (ConnectionProperty property : ConnectionProperty.listed()) {
             if ((!property.reachesStore() || OF_CONNECTIONS.contains(property))
-                    && !url.settings().text(property).equals(property.defaultValue())) {
+                    && !url.settings().text(property).equals(ConnectionSettings.DEFAULT.text(property))) {
                 throw new IllegalArgumentException("the property " + property.propertyName()
                         + " belongs to the connections of clients; leave it out here");
             }

@@ -32,7 +32,7 @@ class EngineDefaultsTest {
         "'', true true auto 20000",
         "&dialect=postgresql, true true auto 10000",
         "&dialect=partiql, false false reject 10000",
-        "&limits=amazon, false false reject 10000",
+        "&limits=amazon, false true reject 20000",
         "&scanLimitUnits=5, true true reject 5",
         "&consistentReads=false&writeLocks=false&scanPolicy=reject, false false reject 10000"
     })
