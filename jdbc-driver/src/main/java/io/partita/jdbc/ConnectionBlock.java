@@ -4,8 +4,8 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.statement.Batch;
-import io.partita.jdbc.statement.KeyColumns;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.plan.Plan;
@@ -57,9 +57,11 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
         return inBlock(SqlErrors.of(failure));
     }
 
+    /** A block may write on anything that it has read, so all its reads are those of a write. */
     @Override
     public PreparedQuery prepare(String sql) throws BlockFailure {
-        return translating(() -> connection.prepare(sql, KeyColumns.NONE).query());
+        String text = catalog().hasLaggingIndexes() ? sql + StatementCompiler.PART_OF_WRITE : sql;
+        return translating(() -> connection.prepareStrong(text));
     }
 
     @Override

@@ -229,9 +229,25 @@ final class SessionConnection extends TransactedConnection {
     }
 
     KeyedQuery prepare(@Nullable String sql, KeyColumns keys) throws SQLException {
+        return prepare(sql, keys, this::options);
+    }
+
+    /** Prepares a statement that reads strongly, whatever the connection says. Its scans may read as many bytes as those of any other. */
+    PreparedQuery prepareStrong(String sql) throws SQLException {
+        return prepare(
+                        sql,
+                        KeyColumns.NONE,
+                        () -> options.consistentReads()
+                                ? options
+                                : options.withConsistentReads(true).withScanLimitUnits(2 * options.scanLimitUnits()))
+                .query();
+    }
+
+    private KeyedQuery prepare(@Nullable String sql, KeyColumns keys, Supplier<SessionOptions> current)
+            throws SQLException {
         String text = Quoting.requireText(sql);
         try {
-            return KeyedQuery.of(prepareUnder(this::options, text), keys, engine().catalog());
+            return KeyedQuery.of(prepareUnder(current, text), keys, engine().catalog());
         } catch (RuntimeException failure) {
             throw SqlErrors.in(dialect(), SqlErrors.of(failure));
         } catch (StackOverflowError tooDeep) {

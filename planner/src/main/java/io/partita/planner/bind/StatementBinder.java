@@ -97,7 +97,8 @@ public final class StatementBinder {
                 : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
     }
 
-    private static boolean writes(Statement statement) {
+    /** Whether a statement writes rows of an existing table, also within WITH. */
+    public static boolean writes(Statement statement) {
         if (statement instanceof Statement.QueryStatement query) {
             return query.query().with().stream()
                     .anyMatch(table -> table.query().body() instanceof Query.Effect effect && effect.writes());

@@ -30,6 +30,7 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.optimize.algebra.RelationPlanner;
 import io.partita.planner.optimize.estimate.BranchDecision;
 import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.estimate.IndexTrust;
 import io.partita.planner.optimize.path.RowBounds;
 import io.partita.planner.optimize.path.SearchPlanner;
 import io.partita.planner.optimize.path.SingleTablePlanner;
@@ -46,13 +47,16 @@ final class Compilation {
     private final SqlCatalog catalog;
     private final SessionOptions options;
     private final Statement statement;
+    private final boolean isPartOfWrite;
 
     /**
      * Parses the text.
      *
      * @throws QueryException SYNTAX if it is not a statement
      */
-    Compilation(String given, SqlCatalog shared, SessionOptions options) {
+    Compilation(String marked, SqlCatalog shared, SessionOptions options) {
+        this.isPartOfWrite = marked.endsWith(StatementCompiler.PART_OF_WRITE);
+        String given = isPartOfWrite ? marked.substring(0, marked.length() - StatementCompiler.PART_OF_WRITE.length()) : marked;
         Qualifiers qualifiers = qualifiers(given, shared.databases().current(), options);
         this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
                 ? LongNames.cut(qualifiers.text(), shared.with(options))
@@ -143,7 +147,24 @@ final class Compilation {
                 literals,
                 times,
                 taken,
-                new Estimator(literals, options.dialect().isSql() ? Estimator.Basis.SCHEMA : Estimator.Basis.PLAIN));
+                new Estimator(
+                        literals, options.dialect().isSql() ? Estimator.Basis.SCHEMA : Estimator.Basis.PLAIN, trust()));
+    }
+
+    /** PartiQL reads only the indexes that it names, and reads them as DynamoDB does. */
+    private IndexTrust trust() {
+        if (!options.dialect().isSql() || !catalog.hasLaggingIndexes()) {
+            return IndexTrust.FULL;
+        }
+        return isPartOfWrite || writes(statement)
+                ? IndexTrust.ONLY_NAMED
+                : IndexTrust.LAGGING;
+    }
+
+    private static boolean writes(Statement statement) {
+        return statement instanceof Statement.Explain explain
+                ? writes(explain.statement())
+                : statement instanceof Statement.CreateTableAs || StatementBinder.writes(statement);
     }
 
     /**
@@ -163,10 +184,9 @@ final class Compilation {
             LiftedLiterals lifted =
                     slots == null ? null : new LiftedLiterals(Objects.requireNonNull(ShapeScanner.scan(text)));
             Literals literals = lifted == null ? Literals.FIXED : lifted;
-            Estimator estimator = new Estimator(literals, basis);
-            Plan plan = new Compilation(text, catalog, options)
-                    .compile(literals, times, taken, estimator)
-                    .plan();
+            Compilation compilation = new Compilation(text, catalog, options);
+            Estimator estimator = new Estimator(literals, basis, compilation.trust());
+            Plan plan = compilation.compile(literals, times, taken, estimator).plan();
             if (lifted != null && !lifted.slots().equals(slots)) {
                 return null;
             }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * between threads.
  */
 public final class StatementCompiler {
+    /** Ends the text of a query on whose answer its caller may write, as a block does. It is planned like the reads of a write. */
+    public static final String PART_OF_WRITE = "\n/* part of a write */";
+
     private final SqlCatalog catalog;
     private final PlanCache cache = new PlanCache();
 

@@ -13,6 +13,9 @@ public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
     /** What the line with the driver's cures begins with. */
     public static final String CURE = "to read it:";
 
+    /** Begins the advice about an index that would serve but may lack items. A refusal repeats such advice. */
+    public static final String UNUSED_INDEX = "it does not use the index ";
+
     /** Above it, half a unit is of no interest. */
     private static final double EXACT = 10;
 

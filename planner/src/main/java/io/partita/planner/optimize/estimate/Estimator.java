@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Estimator implements KnownValues {
     private final KnownValues literals;
     private final Latitude latitude;
+    private final IndexTrust trust;
     private final Map<String, TableEstimates> sampled = new HashMap<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
     private final Arguments arguments;
@@ -61,6 +62,11 @@ public final class Estimator implements KnownValues {
     public record KeyRanges(List<Set<Scalar>> narrowing, double count, boolean areUnique, double guess) {}
 
     public Estimator(KnownValues literals, Basis basis) {
+        this(literals, basis, IndexTrust.FULL);
+    }
+
+    public Estimator(KnownValues literals, Basis basis, IndexTrust trust) {
+        this.trust = trust;
         this.literals = literals;
         this.latitude = basis.latitude();
         this.arguments = basis.arguments();
@@ -86,6 +92,10 @@ public final class Estimator implements KnownValues {
 
     public Latitude latitude() {
         return latitude;
+    }
+
+    public IndexTrust trust() {
+        return trust;
     }
 
     public boolean isPlain() {

@@ -2,6 +2,7 @@ package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
@@ -33,6 +34,7 @@ import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.estimate.IndexTrust;
 import io.partita.planner.optimize.estimate.Latitude;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,6 +68,9 @@ public final class AccessPathChooser {
     private final boolean isOfUnion;
 
     private final List<Candidate> passedOver = new ArrayList<>();
+
+    /** What would admit the indexes that have a key condition, but may lack items. */
+    private final List<String> admissions = new ArrayList<>();
 
     private AccessPathChooser(AccessRequest request, Estimator estimator, boolean isOfUnion) {
         this.isOfUnion = isOfUnion;
@@ -173,8 +178,8 @@ public final class AccessPathChooser {
                 || (request.table().isSqlTable() && estimator.latitude() == Latitude.FREE)) {
             return Collections.min(keyed, CostedPath.BEST_FIRST);
         }
-        AccessPathChooser guessing =
-                new AccessPathChooser(request, new Estimator(estimator, Estimator.Basis.PLAIN), isOfUnion);
+        AccessPathChooser guessing = new AccessPathChooser(
+                request, new Estimator(estimator, Estimator.Basis.PLAIN, estimator.trust()), isOfUnion);
         return guessing.keyed(guessing.targets()).stream()
                 .min(CostedPath.BEST_FIRST)
                 .orElse(keyed.get(0));
@@ -352,6 +357,15 @@ public final class AccessPathChooser {
                     "the index " + chosen.target().name()
                             + " does not hold every attribute of the condition, and * is what it"
                             + " holds; name the columns to read the items too, or read the table");
+        } else if (chosen.target().named()
+                && request.output().isWhole()
+                && chosen.path().fetchesItems()
+                && chosen.target().index().projection().kind() != IndexProjection.Kind.ALL
+                && estimator.trust() == IndexTrust.ONLY_NAMED) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "* is what the index " + chosen.target().name()
+                            + " holds, and a write must not copy values that may be outdated; name the columns, so that the items are read");
         }
     }
 
@@ -374,9 +388,11 @@ public final class AccessPathChooser {
         if (!(chosen.path() instanceof AccessPath.Union)) {
             considered.addAll(passedOver);
         }
-        List<String> advice = chosen.path() instanceof AccessPath.SegmentedScan
-                ? new ScanAdvice(request, estimator).list()
-                : new ScanAdvice(request, estimator).narrowing(chosen);
+        List<String> advice = !admissions.isEmpty()
+                ? admissions
+                : chosen.path() instanceof AccessPath.SegmentedScan
+                        ? new ScanAdvice(request, estimator).list()
+                        : new ScanAdvice(request, estimator).narrowing(chosen);
         return new AccessChoice(
                 chosen.path(),
                 chosen.split().filter(),
@@ -427,7 +443,13 @@ public final class AccessPathChooser {
         for (IndexDefinition index : request.rules().namedOnly() ? List.<IndexDefinition>of() : indexes) {
             AccessTarget target = AccessTarget.of(table, index);
             String obstacle = obstacle(target);
-            if (obstacle == null) {
+            IndexDoubt doubt = obstacle == null ? IndexDoubt.of(target, estimator.trust()) : null;
+            if (doubt != null) {
+                passOver(target, doubt.reason());
+                if (hasKeyCondition(target)) {
+                    admissions.add(doubt.advice());
+                }
+            } else if (obstacle == null) {
                 targets.add(target);
             } else {
                 passOver(target, obstacle);
@@ -448,12 +470,7 @@ public final class AccessPathChooser {
     private AccessTarget demanded(IndexDefinition index) {
         AccessTarget target = AccessTarget.of(request.table(), index);
         String obstacle = obstacle(target);
-        if (obstacle == null
-                && range(target).isEmpty()
-                && (!isComplete(target)
-                        || new KeyMatcher(request.table(), index.key(), estimator)
-                                .match(conjunctsFor(target))
-                                .isEmpty())) {
+        if (obstacle == null && !hasKeyCondition(target)) {
             obstacle = withoutKeyCondition(target);
         }
         if (obstacle != null) {
@@ -462,6 +479,14 @@ public final class AccessPathChooser {
                     "index " + index.name() + " cannot serve this statement, as a hint asks: " + obstacle);
         }
         return target;
+    }
+
+    private boolean hasKeyCondition(AccessTarget target) {
+        return range(target).isPresent()
+                || (isComplete(target)
+                        && new KeyMatcher(request.table(), target.key(), estimator)
+                                .match(conjunctsFor(target))
+                                .isPresent());
     }
 
     private @Nullable String obstacle(AccessTarget target) {

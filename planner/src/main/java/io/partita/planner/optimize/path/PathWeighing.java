@@ -25,6 +25,7 @@ import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.estimate.Estimator.KeyRanges;
+import io.partita.planner.optimize.estimate.IndexTrust;
 import io.partita.planner.optimize.estimate.Latitude;
 import java.util.HashSet;
 import java.util.List;
@@ -261,7 +262,9 @@ final class PathWeighing {
         // Each request of a batch would carry all of its keys in a filter, which its own key has made all but true.
         PredicateSplit split = pushed.keeping(conjunct -> LookedUp.isIn(conjunct)
                 && (!equations.isEmpty() || ranges.narrowing().get(0).contains(forKeys(conjunct))));
-        boolean fetches = !target.covers(needed(split, order));
+        // An entry may be older than its item, and a write must not copy or test old values.
+        boolean fetches = !target.covers(needed(split, order))
+                || (target.isGlobalIndex() && estimator.trust() == IndexTrust.ONLY_NAMED);
         Cardinality all = cardinality(target, ranges, split);
         double read = all.items();
         Long wanted = request.rows();

@@ -17,7 +17,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.plan.TableAccess;
-import io.partita.planner.model.session.Execution.Warning;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,21 +47,6 @@ record AccessRead(
 
     Workers workers() {
         return context.workers();
-    }
-
-    /** Warns if a write or a strong read depends on a global index. The store may have no way to wait for it. */
-    void warnOfLag(@Nullable IndexDefinition index) {
-        if ((context.isOfWrite() || context.asksForConsistency(access))
-                && index != null
-                && index.isGlobal()
-                && !context.store().capabilities().consistentIndexes()) {
-            context.execution()
-                    .warn(
-                            new Warning(
-                                    Warning.LAGGING_INDEX,
-                                    "the statement finds its rows in the global index \"" + index.name()
-                                            + "\", which may lack the latest writes; the hint /*+ CONSISTENT */ reads the table instead"));
-        }
     }
 
     /**

@@ -212,7 +212,7 @@ final class QueryReader {
 
     private PageSequence sequence(Branch branch, ReadOptions options, PageSize size) {
         IndexDefinition index = branch.index();
-        read.warnOfLag(index);
+
         QueryRequest request = new QueryRequest(
                 branch.table().name(),
                 index == null ? null : index.name(),

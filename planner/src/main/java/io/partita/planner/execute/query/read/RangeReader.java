@@ -106,7 +106,7 @@ final class RangeReader {
     }
 
     private ReadOptions options() {
-        read.warnOfLag(target.index());
+
         return ReadOptions.DEFAULT.withFilter(filter).withConsistent(read.isCurrent(target.table(), target.index()));
     }
 

@@ -100,7 +100,12 @@ public final class ScanGate implements ReadGate {
         for (ScanBound bound : bounds) {
             if (!bound.quota().admits(cost.units())) {
                 String reason =
-                        bound.refusal().reason(cost.units(), bound.quota().committed());
+                        bound.refusal().reason(cost.units(), bound.quota().committed())
+                                + access.advice().stream()
+                                        .filter(advice -> advice.startsWith(ScanRefusal.UNUSED_INDEX))
+                                        .map(advice -> "; " + advice)
+                                        .findFirst()
+                                        .orElse("");
 
                 int items = options.scanPreviewItems();
                 if (!bounded || items <= 0) {

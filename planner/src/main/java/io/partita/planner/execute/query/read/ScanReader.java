@@ -97,7 +97,7 @@ final class ScanReader {
     }
 
     private ReadOptions options() {
-        read.warnOfLag(index);
+
         return ReadOptions.DEFAULT.withFilter(filter).withConsistent(read.isCurrent(scan.table(), index));
     }
 
