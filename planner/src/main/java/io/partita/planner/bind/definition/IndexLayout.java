@@ -10,6 +10,7 @@ import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.SessionClock;
@@ -76,6 +77,15 @@ final class IndexLayout {
                 ? hashed(index)
                 : sketch.storeOrdersKeys() ? ordered(hashed(index)) : inBuckets(index, position);
         sketch.indexes.add(new IndexDefinition(index.name(), IndexDefinition.Scope.GLOBAL, key, index.projection()));
+        if (!keepsHiddenKeys() && key.attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))) {
+            sketch.binding
+                    .warnings()
+                    .add(new Execution.Warning(
+                            Execution.Warning.WITHOUT_EFFECT,
+                            "the index \"" + index.name()
+                                    + "\" has a hidden key, which the items of an SDK would lack, so no statement uses it yet; if only SQL writes the table, run "
+                                    + TableTraits.declaringSqlWriters(sketch.name)));
+        }
         if (needsSibling(key) && sketch.globalIndexes() < sketch.mostIndexes()) {
             sketch.indexes.add(new IndexDefinition(
                     index.name() + TableKeys.SIBLING,
@@ -168,7 +178,12 @@ final class IndexLayout {
         }
     }
 
-    /** Amazon refuses a row whose text in an index is empty or long. */
+    /** Whether every writer of the table fills hidden keys. Partita's engine does so for SDKs. */
+    private boolean keepsHiddenKeys() {
+        return sketch.binding.catalog().isOnEngine() || TableTraits.hasOnlySqlWriters(sketch.options);
+    }
+
+    /** Amazon refuses a row whose text in an index is empty or long. A hidden key takes such text, but would miss the rows of SDKs. */
     private boolean isPlain(String part) {
         return slot(part)
                 .filter(Slot::isPlain)
@@ -183,6 +198,7 @@ final class IndexLayout {
                     return !mayBeUnfit
                             || !sketch.isSqlTable()
                             || sketch.options.containsKey(TableSchema.ANY_INDEX_KEYS)
+                            || !keepsHiddenKeys()
                             || !sketch.keepsRules();
                 })
                 .isPresent();

@@ -23,6 +23,7 @@ final class TableOptions {
             new Choice("scan", TableTraits.SCAN_TAG, List.of("reject", "warn", "allow")),
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice("constraints", GatedTables.OPTION, List.of("sql", GatedTables.ALWAYS)),
+            new Choice(TableTraits.WRITERS_OPTION, TableTraits.WRITERS_TAG, List.of("any", TableTraits.SQL)),
             new Choice(TableTraits.UNIQUE_INDEXES_OPTION, TableTraits.UNIQUE_INDEXES_TAG, List.of("true", "false")),
             new Choice(
                     PlacementOption.NAME,

@@ -341,6 +341,9 @@ public final class DefinitionText {
         } else if (!GatedTables.isStrict(table) && hasGate && TableTraits.isSqlTable(table)) {
             options.put("constraints", "sql");
         }
+        if (TableTraits.hasOnlySqlWriters(table.tags())) {
+            options.put(TableTraits.WRITERS_OPTION, TableTraits.SQL);
+        }
         if (!TableTraits.indexesUniques(table.tags())) {
             options.put(TableTraits.UNIQUE_INDEXES_OPTION, "false");
         }

@@ -1,9 +1,11 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.gate.ForeignTimes;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.type.SqlType;
@@ -55,6 +57,11 @@ public final class TableTraits {
 
     public static final String UNIQUE_INDEXES_TAG = "partita.unique_indexes";
 
+    /** The option by which the owner says who writes a table, and its tag. */
+    public static final String WRITERS_OPTION = "writers";
+
+    public static final String WRITERS_TAG = "partita.writers";
+
     public static final String SCAN_TAG = "partita:scan";
 
     private TableTraits() {}
@@ -69,6 +76,16 @@ public final class TableTraits {
     /** Whether the UNIQUE constraints of a table with these options have indexes. */
     public static boolean indexesUniques(Map<String, String> options) {
         return !"false".equals(options.get(UNIQUE_INDEXES_TAG));
+    }
+
+    /** Whether the owner has said that only SQL writes a table with these options. Every row then has its hidden keys and guards. */
+    public static boolean hasOnlySqlWriters(Map<String, String> options) {
+        return SQL.equals(options.get(WRITERS_TAG));
+    }
+
+    /** The statement by which the owner says so. */
+    public static String declaringSqlWriters(String table) {
+        return "ALTER TABLE " + RuleText.ofName(StoredNames.shown(table)) + " SET (" + WRITERS_OPTION + " = 'sql')";
     }
 
     /** Whether writes of a table check foreign keys and carry out their actions. */

@@ -473,6 +473,10 @@ public final class AccessPathChooser {
         if (obstacle == null && !hasKeyCondition(target)) {
             obstacle = withoutKeyCondition(target);
         }
+        IndexDoubt doubt = IndexDoubt.ofWriters(target, estimator.trust());
+        if (obstacle == null && doubt != null) {
+            obstacle = doubt.reason() + "; " + doubt.cure();
+        }
         if (obstacle != null) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,

@@ -1,6 +1,8 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.system.StoredNames;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.path.ScanRefusal;
@@ -14,10 +16,26 @@ import org.jspecify.annotations.Nullable;
  */
 record IndexDoubt(AccessTarget target, String reason, String cure) {
 
+    /** Returns the doubt about an index with a hidden key that some writers do not fill, or null. No hint overrules it. */
+    static @Nullable IndexDoubt ofWriters(AccessTarget target, IndexTrust trust) {
+        if (trust.coversAllWriters(target.table())
+                || target.key().attributes().stream()
+                        .noneMatch(attribute -> Hidden.isName(attribute.name())
+                                && !target.tableKey().contains(attribute.name()))) {
+            return null;
+        }
+        return new IndexDoubt(
+                target,
+                "the items that an SDK writes lack its hidden key",
+                "if only SQL writes the table, run "
+                        + TableTraits.declaringSqlWriters(target.table().name()));
+    }
+
     /** Returns the doubt that keeps the planner from choosing an index by itself, or null. */
     static @Nullable IndexDoubt of(AccessTarget target, IndexTrust trust) {
-        if (trust != IndexTrust.ONLY_NAMED || !target.isGlobalIndex()) {
-            return null;
+        IndexDoubt ofWriters = ofWriters(target, trust);
+        if (ofWriters != null || trust != IndexTrust.ONLY_NAMED || !target.isGlobalIndex()) {
+            return ofWriters;
         }
         return new IndexDoubt(
                 target,

@@ -1,13 +1,16 @@
 package io.partita.planner.optimize.path;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.planner.model.entity.EntityRules;
 import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.entity.SolvedKey;
 import io.partita.planner.model.entity.TrustedRules;
+import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.HiddenMembers;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Cardinality;
@@ -23,6 +26,7 @@ import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.path.RangeMatcher;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.type.SqlType;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.estimate.Estimator.KeyRanges;
 import io.partita.planner.optimize.estimate.IndexTrust;
@@ -64,7 +68,8 @@ final class PathWeighing {
                 : SolvedKey.among(written, request.table().definition(), estimator);
         // A key follows the first of several beginnings, and that of an equation is at least as long as a label.
         this.keyConjuncts = Stream.concat(
-                        equations.stream().flatMap(each -> each.conditions().stream()), written.stream())
+                        equations.stream().flatMap(each -> each.conditions().stream()),
+                        written.stream().flatMap(this::withPlainText))
                 .toList();
     }
 
@@ -114,6 +119,25 @@ final class PathWeighing {
     /** The conjuncts as keys are matched with them, and what their equations say of keys. */
     List<Scalar> keyConjuncts() {
         return keyConjuncts;
+    }
+
+    /**
+     * A cast column is compared as the type of its parameter. An ordered or hidden key follows such an equality by itself, but at Amazon
+     * a text column is a plain key.
+     */
+    private Stream<Scalar> withPlainText(Scalar conjunct) {
+        if (estimator.trust() != IndexTrust.FULL
+                && request.table().isSqlTable()
+                && conjunct instanceof Scalar.Call call
+                && call.function() == ScalarFunctions.EQUAL
+                && call.operands().get(0) instanceof Scalar.Call subject
+                && subject.function() == Coercion.AS_PARAMETER
+                && Coercion.AS_PARAMETER.strip(subject) instanceof Scalar.Attribute column) {
+            Scalar text = ScalarFunctions.CAST.of(
+                    call.operands().get(1), new Scalar.Constant(AttributeValue.of(SqlType.STRING.name())));
+            return Stream.of(conjunct, ScalarFunctions.EQUAL.of(column, text));
+        }
+        return Stream.of(conjunct);
     }
 
     private Scalar forKeys(Scalar conjunct) {

@@ -11,6 +11,8 @@ import io.partita.planner.model.path.KeyMatch;
 import io.partita.planner.model.path.KeyMatcher;
 import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.estimate.IndexTrust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,20 +21,30 @@ import java.util.Optional;
 final class UniquePaths {
     private UniquePaths() {}
 
-    static List<AccessPath.UniqueLookup> of(AccessRequest request, KnownValues known) {
-        return of(request, known, request.table().unindexedUniques());
+    /** Guards are read strongly, so they also stand in for an index that a write must not use. */
+    static List<AccessPath.UniqueLookup> of(AccessRequest request, Estimator estimator) {
+        SqlTable table = request.table();
+        if (!estimator.trust().coversAllWriters(table)) {
+            return List.of();
+        }
+        return of(
+                request,
+                estimator,
+                estimator.trust() == IndexTrust.ONLY_NAMED ? guarded(table.rules()) : table.unindexedUniques());
     }
 
-    /** The lookup of one value by any constraint that has guards. */
-    static Optional<AccessPath.UniqueLookup> ofOneValue(AccessRequest request, KnownValues known) {
-        TableRules rules = request.table().rules();
-        List<TableConstraint.Unique> guarded = rules.all(TableConstraint.Unique.class).stream()
+    private static List<TableConstraint.Unique> guarded(TableRules rules) {
+        return rules.all(TableConstraint.Unique.class).stream()
                 .filter(unique -> rules.guards() != null
                         && rules.change() == null
                         && unique.id() != TableConstraint.NO_GUARDS
                         && unique.condition() == null)
                 .toList();
-        return of(request, known, guarded).stream()
+    }
+
+    /** The lookup of one value by any constraint that has guards. */
+    static Optional<AccessPath.UniqueLookup> ofOneValue(AccessRequest request, KnownValues known) {
+        return of(request, known, guarded(request.table().rules())).stream()
                 .filter(lookup -> lookup.values().stream()
                         .allMatch(values -> KeyMatch.isOne(values) && !LookedUp.isIn(values.get(0))))
                 .findFirst();

@@ -10,6 +10,7 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Scalar;
@@ -126,7 +127,15 @@ final class OrderingStatements {
                 .filter(proposal ->
                         ordered(proposal.key(), given).filter(serves).isPresent())
                 .findFirst()
-                .map(Proposal::statement);
+                .map(Proposal::statement)
+                .map(this::withWriters);
+    }
+
+    /** Buckets have hidden keys, which serve only a table that SQL alone writes. */
+    private String withWriters(String statement) {
+        return needsBuckets && !TableTraits.hasOnlySqlWriters(table.definition().tags())
+                ? "if only SQL writes the table, " + TableTraits.declaringSqlWriters(table.name()) + "; " + statement
+                : statement;
     }
 
     /** A key as it would be in order; empty if it would lack rows that meet the conditions. */

@@ -17,6 +17,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.AddedIndex;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
@@ -61,16 +62,21 @@ final class ChangeInPlace {
 
     private boolean hasWritten;
 
-    /** @param repairs whether hidden attributes are computed again although their columns stay */
+    /** @param isRepair whether hidden attributes are computed again although their columns stay */
     ChangeInPlace(
             ChangeContext context,
             Settling settling,
             SqlTable before,
             TableDefinition planned,
             RowRewrite rewrite,
-            boolean repairs) {
-        TableDefinition after = new IndexableLinks(context).markIn(planned, before);
-        this.repairs = repairs;
+            boolean isRepair) {
+        // From now on, reads rely on hidden keys and guards, which the rows of SDKs do not have yet.
+        boolean adoptsRows = !context.catalog().isOnEngine()
+                && TableTraits.hasOnlySqlWriters(planned.tags())
+                && !TableTraits.hasOnlySqlWriters(before.definition().tags());
+        TableDefinition after =
+                new IndexableLinks(context).markIn(adoptsRows ? withNewGuards(planned) : planned, before);
+        this.repairs = isRepair || adoptsRows;
         this.context = context;
         this.settling = settling;
         this.completion = settling.completion();
@@ -114,6 +120,17 @@ final class ChangeInPlace {
         return before.unindexedUniques().stream()
                 .anyMatch(unique -> !after.name().equals(before.name())
                         || kept.stream().noneMatch(each -> unique.equals(each.with(unique.name(), each.id()))));
+    }
+
+    /** Gives the constraints new numbers, so that their guards are built again. */
+    private static TableDefinition withNewGuards(TableDefinition table) {
+        TableRules rules = TableRules.of(table.schema());
+        int lastId = rules.lastId();
+        List<TableConstraint> renumbered = new ArrayList<>();
+        for (TableConstraint each : rules.constraints()) {
+            renumbered.add(each.id() == TableConstraint.NO_GUARDS ? each : each.with(each.name(), ++lastId));
+        }
+        return table.withSchema(rules.withConstraints(renumbered, lastId).in(table.schema()));
     }
 
     /** Whether an index of such attributes begins to stand for guards. An SDK's write to release 0.3.0 may have left them wrong. */

@@ -57,7 +57,8 @@ class BucketIndexTest {
         Random random = new Random(Seeds.orElse(type.hashCode()));
         String[] values = literals.replace(" + ", " || ").split("; ");
         statement.execute("CREATE TABLE things (id INT PRIMARY KEY, a " + type + ", b INT, INDEX by_a "
-                + any(random, "(a)", "(a, b)") + any(random, "", " PROJECTION KEYS") + " WITH (ordered = true))");
+                + any(random, "(a)", "(a, b)") + any(random, "", " PROJECTION KEYS")
+                + " WITH (ordered = true)) WITH (writers = 'sql')");
         for (int id = 0; id < 40; id++) {
             insert(id, random, values);
         }
@@ -103,7 +104,7 @@ class BucketIndexTest {
     @Test
     void aRangeQueriesEachBucketAndAValueOnlyItsOwn() throws SQLException {
         statement.execute(
-                "CREATE TABLE things (id INT PRIMARY KEY, n INT, name VARCHAR(9), INDEX by_n (n) WITH (ordered = true), INDEX by_name (LOWER(name), n) WITH (ordered = true)) WITH (ordered = true)");
+                "CREATE TABLE things (id INT PRIMARY KEY, n INT, name VARCHAR(9), INDEX by_n (n) WITH (ordered = true), INDEX by_name (LOWER(name), n) WITH (ordered = true)) WITH (ordered = true, writers = 'sql')");
         statement.execute(
                 "INSERT INTO things SELECT i, CASE WHEN i <= 100 THEN i END, CONCAT('N', i) FROM GENERATE_SERIES(1, 300) s (i)");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdviceTest {
     private static final String SQL_TABLES = """
             CREATE TABLE customers (id INT PRIMARY KEY, name TEXT) WITH (ordered = false)
-            CREATE TABLE "order" (id INT PRIMARY KEY, customer INT, at TIMESTAMP, ref VARCHAR(20), "from" INT, due DATE, note TEXT) WITH (ordered = false)
+            CREATE TABLE "order" (id INT PRIMARY KEY, customer INT, at TIMESTAMP, ref VARCHAR(20), "from" INT, due DATE, note TEXT) WITH (ordered = false, writers = 'sql')
             CREATE INDEX by_at ON "order" (at)
             CREATE INDEX by_ref ON "order" (LOWER(ref))
             CREATE INDEX unpaid ON "order" (due) WHERE "from" = 1
@@ -112,7 +112,13 @@ class AdviceTest {
 
             client.run(statement);
 
-            assertThat(client.run("EXPLAIN " + query))
+            // At Amazon, a write is then advised to name the index.
+            String hinted = client.explained("advice", query).stream()
+                    .filter(line -> query.startsWith("DELETE") && line.contains("/*+ INDEX"))
+                    .map(line -> query.replace("DELETE", "DELETE " + line.substring(line.indexOf("/*+"))))
+                    .findFirst()
+                    .orElse(query);
+            assertThat(client.run("EXPLAIN " + hinted))
                     .noneMatch(line -> line.contains("SegmentedScan order") || line.contains("SegmentedScan events"));
             assertThat(client.run(query)).containsExactlyInAnyOrderElementsOf(rows);
         }

@@ -128,6 +128,7 @@ class ToolShapesTest {
     void atAmazon() throws IOException, SQLException {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
                 Client client = shop(amazon.url() + "&atomicStatements=false")) {
+            client.run("ALTER TABLE buyer SET (writers = 'sql')");
             check(client, shapes().stream().map(Shape::atAmazon).toList());
         }
     }
