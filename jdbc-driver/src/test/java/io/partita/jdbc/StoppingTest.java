@@ -93,8 +93,9 @@ class StoppingTest {
     void aCancelledCreateIndexStopsWaitingForTheIndex() {
         hook = () -> statement.cancel();
         // The cancellation comes just before the wait, because the store may fill the index at any moment.
+        // The items are not checked first, because the attribute is a key already.
         asked.set(3);
-        assertRefused("08007", () -> statement.execute("CREATE GLOBAL INDEX by_x ON orders (x STRING)"))
+        assertRefused("08007", () -> statement.execute("CREATE GLOBAL INDEX by_x ON orders (total)"))
                 .hasMessageContaining("goes on filling");
     }
 

@@ -56,7 +56,9 @@ final class Compilation {
      */
     Compilation(String marked, SqlCatalog shared, SessionOptions options) {
         this.isPartOfWrite = marked.endsWith(StatementCompiler.PART_OF_WRITE);
-        String given = isPartOfWrite ? marked.substring(0, marked.length() - StatementCompiler.PART_OF_WRITE.length()) : marked;
+        String given = isPartOfWrite
+                ? marked.substring(0, marked.length() - StatementCompiler.PART_OF_WRITE.length())
+                : marked;
         Qualifiers qualifiers = qualifiers(given, shared.databases().current(), options);
         this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
                 ? LongNames.cut(qualifiers.text(), shared.with(options))
@@ -156,9 +158,7 @@ final class Compilation {
         if (!options.dialect().isSql() || !catalog.hasLaggingIndexes()) {
             return IndexTrust.FULL;
         }
-        return isPartOfWrite || writes(statement)
-                ? IndexTrust.ONLY_NAMED
-                : IndexTrust.LAGGING;
+        return isPartOfWrite || writes(statement) ? IndexTrust.ONLY_NAMED : IndexTrust.LAGGING;
     }
 
     private static boolean writes(Statement statement) {

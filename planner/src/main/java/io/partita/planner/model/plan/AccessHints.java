@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param pinsPath whether the statement restricts the choice of its path, so that a new index would not serve it
  * @param alias what the statement calls the table, for EXPLAIN; or null
  * @param trusted the rules of a view on which the path relies, for EXPLAIN
+ * @param readsEntries whether FROM names the index, so that the statement asks for its entries and not for the items of the table
  */
 public record AccessHints(
         @Nullable ScanPolicy scanPolicy,
@@ -23,7 +24,8 @@ public record AccessHints(
         @Nullable Segment only,
         boolean pinsPath,
         @Nullable String alias,
-        List<Scalar> trusted) {
+        List<Scalar> trusted,
+        boolean readsEntries) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */
@@ -31,20 +33,33 @@ public record AccessHints(
         this(scanPolicy, segments, maxReadUnits, null, false, null, List.of());
     }
 
-    public AccessHints pinningPath() {
-        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias, trusted);
+    /** Hints for the items of a table. */
+    public AccessHints(
+            @Nullable ScanPolicy scanPolicy,
+            int segments,
+            double maxReadUnits,
+            @Nullable Segment only,
+            boolean pinsPath,
+            @Nullable String alias,
+            List<Scalar> trusted) {
+        this(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, trusted, false);
+    }
+
+    /** The same for an index that FROM names. */
+    public AccessHints ofEntries() {
+        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias, trusted, true);
     }
 
     /** One segment of a scan, numbered from 0. */
     public record Segment(int number, int of) {}
 
     public AccessHints withScanPolicy(ScanPolicy policy) {
-        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias, trusted);
+        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias, trusted, readsEntries);
     }
 
     public AccessHints trusting(List<Scalar> rules) {
         return rules.equals(trusted)
                 ? this
-                : new AccessHints(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, rules);
+                : new AccessHints(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, rules, readsEntries);
     }
 }

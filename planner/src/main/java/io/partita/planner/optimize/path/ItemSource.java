@@ -20,7 +20,7 @@ public record ItemSource(SqlTable table, @Nullable String index, BoundHints hint
     public ItemSource {
         hints = index == null
                 ? hints
-                : new BoundHints(hints.rules(), hints.access().pinningPath(), hints.consistent());
+                : new BoundHints(hints.rules(), hints.access().ofEntries(), hints.consistent());
     }
 
     /** The path for what is wanted of the table. */

@@ -217,7 +217,6 @@ final class ModelViewTest {
                 .type("Name", "liked")
                 .choose("Scope", "Local")
                 .type("Sort key", "likes")
-                .choose("Type of the sort key", "NUMBER")
                 .confirm("Add")
                 .click("liked")
                 .shows("likes (sort key)", "tea");
@@ -253,6 +252,21 @@ final class ModelViewTest {
                 .type("Sort key", "day")
                 .click("Add")
                 .shows("can only be created with its table");
+    }
+
+    @Test
+    void theKeyOfAnIndexHasTheTypeOfTheItems() throws IOException {
+        Browser page = scene.open("Model").upload(scene.file("given.sql", """
+                CREATE TABLE posts (topic STRING PARTITION KEY, n NUMBER SORT KEY);
+                INSERT INTO posts VALUE {'topic': 'tea', 'n': 1, 'likes': 3};
+                """));
+        page.click("Add index")
+                .type("Name", "liked")
+                .choose("Scope", "Local")
+                .type("Sort key", "likes")
+                .choose("Type of the sort key", "STRING")
+                .click("Add")
+                .shows("The items have a NUMBER in likes");
     }
 
     @Test

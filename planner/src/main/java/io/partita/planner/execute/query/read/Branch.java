@@ -10,11 +10,13 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
+import io.partita.planner.execute.access.IndexKeys;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -22,6 +24,7 @@ import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Combinations;
 import io.partita.planner.model.path.QueryRange;
+import io.partita.planner.model.plan.TableAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,6 +32,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,29 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
     /** Whether an item, as it is now, is still in the range. */
     boolean holds(Item item) {
         return key.matches(schema(), item);
+    }
+
+    /** Whether it asks a global index for a value that the index cannot hold. */
+    boolean isBeyondIndex() {
+        if (!mayLackItems(table, index)) {
+            return false;
+        }
+        List<AttributeValue> values = new ArrayList<>(List.of(key.partition()));
+        values.addAll(key.further());
+        if (key.sort() instanceof KeyCondition.Compare compare && compare.comparator() == Comparator.EQUAL) {
+            values.add(compare.value());
+        }
+        List<KeyAttribute> attributes = schema().attributes();
+        return IntStream.range(0, values.size())
+                .anyMatch(i ->
+                        !table.definition().key().contains(attributes.get(i).name())
+                                && !Hidden.isName(attributes.get(i).name())
+                                && !IndexKeys.fits(schema(), attributes.get(i), values.get(i)));
+    }
+
+    /** A local index is as old as its table, so it has every item. */
+    private static boolean mayLackItems(SqlTable table, @Nullable IndexDefinition index) {
+        return index != null && index.isGlobal() && !table.definition().takesAnyIndexKeys();
     }
 
     /** The values of the leading attributes of a multi-attribute sort key. */
@@ -100,11 +127,13 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
      *
      * @throws QueryException INVALID_STATEMENT if there are too many
      */
-    static List<Branch> of(List<AccessPath> paths, Arguments arguments) {
+    static List<Branch> of(List<AccessPath> paths, TableAccess access, ReadContext context) {
+        Arguments arguments = context.arguments();
+        boolean asksForItems = asksForItems(access, context);
         List<Branch> branches = new ArrayList<>();
         Set<Identity> seen = new HashSet<>();
         for (AccessPath path : paths) {
-            Target target = Target.of(path);
+            Target target = Target.of(path, asksForItems);
             List<Arguments> rows = arguments.ofEachKey(target.range()::scalars);
             for (Arguments row : rows) {
                 for (KeyCondition key : target.keys(row)) {
@@ -116,6 +145,11 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             }
         }
         return branches;
+    }
+
+    /** Whether the indexes of an access only stand for their table. PartiQL, and SQL that names an index in FROM, ask for its entries. */
+    static boolean asksForItems(TableAccess access, ReadContext context) {
+        return context.options().dialect().isSql() && !access.hints().readsEntries();
     }
 
     private static void requireFew(double branches, SqlTable table) {
@@ -136,15 +170,24 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
                         "table \"" + table.name() + "\" has no index \"" + name + "\" any more"));
     }
 
-    /** A path whose values are not filled in yet. */
-    private record Target(SqlTable table, @Nullable IndexDefinition index, QueryRange range, boolean ascending) {
+    /**
+     * A path whose values are not filled in yet.
+     *
+     * @param asksForItems whether an index only stands for its table, so that items without an entry count too
+     */
+    private record Target(
+            SqlTable table,
+            @Nullable IndexDefinition index,
+            QueryRange range,
+            boolean ascending,
+            boolean asksForItems) {
 
-        static Target of(AccessPath path) {
+        static Target of(AccessPath path, boolean asksForItems) {
             if (path instanceof AccessPath.KeyQuery query) {
-                return new Target(query.table(), null, query.range(), query.ascending());
+                return new Target(query.table(), null, query.range(), query.ascending(), asksForItems);
             } else if (path instanceof AccessPath.IndexQuery query) {
                 IndexDefinition index = Branch.index(query.table(), query.index());
-                return new Target(query.table(), index, query.range(), query.ascending());
+                return new Target(query.table(), index, query.range(), query.ascending(), asksForItems);
             }
             throw new IllegalArgumentException("not a query: " + path);
         }
@@ -190,7 +233,7 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             boolean isTableKey = isTableKey(attribute);
             for (AttributeValue value : values(scalar, arguments)) {
                 boolean fits = isTableKey || KeyValues.fits(attribute, value);
-                AttributeValue candidate = !isTableKey && takesAny(attribute)
+                AttributeValue candidate = takesAny(attribute) || isSearchedInTable(attribute)
                         ? (value.type() == attribute.type() ? value : null)
                         : fits
                                 ? KeyValues.candidate(attribute, KeyValidation.MAX_PARTITION_KEY_BYTES, scalar, value)
@@ -215,7 +258,10 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
                             range.sort(),
                             arguments,
                             () -> isTableKey(ranged) && range.scalars().noneMatch(LookedUp::isIn),
-                            takesAny(ranged));
+                            takesAny(ranged)
+                                    || (isSearchedInTable(ranged)
+                                            && range.sort() instanceof QueryRange.Compare compare
+                                            && compare.comparator() == Comparator.EQUAL));
             return sort.isNothing() ? List.of() : Collections.singletonList(sort.condition());
         }
 
@@ -231,6 +277,14 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
         /** Whether an entry may have an empty or a long value in this attribute. */
         private boolean takesAny(KeyAttribute attribute) {
             return !isTableKey(attribute) && table.definition().takesAnyIndexKeys();
+        }
+
+        /** Whether such a value makes a branch that is {@linkplain #isBeyondIndex beyond its index}. */
+        private boolean isSearchedInTable(KeyAttribute attribute) {
+            return asksForItems
+                    && mayLackItems(table, index)
+                    && !isTableKey(attribute)
+                    && !Hidden.isName(attribute.name());
         }
 
         private static Collection<AttributeValue> values(Scalar scalar, Arguments arguments) {

@@ -14,11 +14,11 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.MadeKey;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.predicate.PredicateKinds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,6 +48,9 @@ final class QueryReader {
     private final boolean merged;
     private final boolean overlaps;
 
+    /** Whether the table has to answer, because an index cannot hold a value that is asked for. */
+    private final boolean isBeyondIndex;
+
     /** The sort key if the items need an {@link InstantOrder}, or null. */
     private final @Nullable String instants;
 
@@ -57,6 +60,8 @@ final class QueryReader {
         this.fetches = fetches;
         this.merged = merged && branches.size() > 1;
         this.overlaps = overlap(branches);
+        this.isBeyondIndex = Branch.asksForItems(read.access(), read.context())
+                && branches.stream().anyMatch(Branch::isBeyondIndex);
         this.instants = merged && read.work() == null ? instants(branches.get(0)) : null;
     }
 
@@ -71,7 +76,7 @@ final class QueryReader {
     }
 
     static Cursor<Item> open(AccessRead read, List<AccessPath> paths, boolean merged) {
-        List<Branch> branches = Branch.of(paths, read.arguments());
+        List<Branch> branches = Branch.of(paths, read.access(), read.context());
         Condition filter = read.filter();
         if (branches.isEmpty() || (filter != null && ConditionTranslator.isNever(filter))) {
             return Cursor.empty();
@@ -81,14 +86,16 @@ final class QueryReader {
 
     /** One small page of each branch. A single item would do, but an engine caches only the collections that were read to their end. */
     static Cursor<Item> firsts(AccessRead read, List<AccessPath> paths) {
-        List<Branch> branches = Branch.of(paths, read.arguments());
+        List<Branch> branches = Branch.of(paths, read.access(), read.context());
         if (branches.isEmpty()) {
             return Cursor.empty();
         }
         QueryReader reader = new QueryReader(read, branches, false, false);
-        return reader.manyBranches(
-                ReadOptions.DEFAULT.withProjection(reader.projection()),
-                new PageSize(1, false, PageSize.FIRST_ITEMS, null));
+        return reader.isBeyondIndex
+                ? reader.items(null)
+                : reader.manyBranches(
+                        ReadOptions.DEFAULT.withProjection(reader.projection()),
+                        new PageSize(1, false, PageSize.FIRST_ITEMS, null));
     }
 
     /** Whether a query reads its items by itself, and its partition key has all of some attributes. */
@@ -114,9 +121,9 @@ final class QueryReader {
         if (read.access().remainder() != null || anyFetches(paths)) {
             return null;
         }
-        List<Branch> branches = Branch.of(paths, read.arguments());
+        List<Branch> branches = Branch.of(paths, read.access(), read.context());
         QueryReader reader = new QueryReader(read, branches, false, false);
-        if (reader.overlaps) {
+        if (reader.overlaps || reader.isBeyondIndex) {
             return null;
         }
         Condition filter = read.filter();
@@ -130,16 +137,19 @@ final class QueryReader {
         return new ParallelPages(sequences, read.workers(), false);
     }
 
-    /** Whether a path is a query whose items are those of one sequence of pages. */
-    static boolean isOneSequence(AccessPath path, Arguments arguments) {
-        return (path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery)
-                && !fetches(path)
-                && Branch.of(List.of(path), arguments).size() == 1;
+    /** Whether an access is a query whose items are those of one sequence of pages. */
+    static boolean isOneSequence(TableAccess access, ReadContext context) {
+        AccessPath path = access.path();
+        if (!(path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery) || fetches(path)) {
+            return false;
+        }
+        List<Branch> branches = Branch.of(List.of(path), access, context);
+        return branches.size() == 1 && !branches.get(0).isBeyondIndex();
     }
 
     /** Whether the pages of such a query have its items in the order of their values. */
-    static boolean arePagesInOrder(AccessPath path, Arguments arguments) {
-        return instants(Branch.of(List.of(path), arguments).get(0)) == null;
+    static boolean arePagesInOrder(TableAccess access, ReadContext context) {
+        return instants(Branch.of(List.of(access.path()), access, context).get(0)) == null;
     }
 
     private static boolean fetches(AccessPath path) {
@@ -156,6 +166,9 @@ final class QueryReader {
     }
 
     private Cursor<Item> items(@Nullable Condition filter) {
+        if (isBeyondIndex) {
+            return UnindexedItems.open(read, branches.get(0), isStillThere(), sortKey -> order(table(), sortKey));
+        }
         ReadOptions options = ReadOptions.DEFAULT.withFilter(filter).withProjection(projection());
         PageSize size = pageSize(filter);
         Cursor<Item> items = branches.size() == 1

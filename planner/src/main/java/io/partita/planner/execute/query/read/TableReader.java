@@ -148,8 +148,8 @@ public final class TableReader {
         return store.reductions()
                 && reducesShortReads(store, keepsOrder)
                 && !isOfOtherSegment(access)
-                && QueryReader.isOneSequence(access.path(), context.arguments())
-                && (!keepsOrder || QueryReader.arePagesInOrder(access.path(), context.arguments()));
+                && QueryReader.isOneSequence(access, context)
+                && (!keepsOrder || QueryReader.arePagesInOrder(access, context));
     }
 
     /** An item collection is mostly small, so passing its rows through a reducer pays only across a network. A server also groups and sorts there, for the sake of the large ones. */

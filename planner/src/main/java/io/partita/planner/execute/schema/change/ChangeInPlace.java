@@ -175,6 +175,7 @@ final class ChangeInPlace {
             boolean isConcurrent,
             Runnable whenHeld,
             BiConsumer<String, QueryException> violations) {
+        new IndexKeyCheck(context, before, target.definition(), rewrite).run();
         Steps steps = committed(followers, capacity);
         // A view that is created meanwhile would miss the new name unless the table is held.
         boolean isRenamed = !target.name().equals(before.name());

@@ -42,7 +42,7 @@ public final class RowRoom {
         return failure.getCause() instanceof NoRoomForBoth;
     }
 
-    private static String name(SqlTable table, Item row) {
+    static String name(SqlTable table, Item row) {
         String key = WriteKeys.ofRow(table, row);
         return (key.isEmpty() ? "a row" : "the row with " + key) + " of table \"" + table.name() + '"';
     }

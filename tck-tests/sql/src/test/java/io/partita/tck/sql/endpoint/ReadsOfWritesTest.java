@@ -112,8 +112,11 @@ final class ReadsOfWritesTest extends DoctoredDatabase {
                                 connection,
                                 "INSERT INTO things SELECT /*+ INDEX(things by_owner) */ id + 10, b, 'copy' FROM things WHERE owner = 'ann' RETURNING id, b"))
                 .containsExactly("11|1");
-        run(connection, "DO $$ DECLARE k INT; BEGIN SELECT SUM(b) INTO k FROM things.by_owner; UPDATE things SET b = k WHERE id = 2; END $$");
-        assertThat(run(connection, "SELECT /*+ CONSISTENT */ b FROM things WHERE id = 2")).containsExactly("3");
+        run(
+                connection,
+                "DO $$ DECLARE k INT; BEGIN SELECT SUM(b) INTO k FROM things.by_owner; UPDATE things SET b = k WHERE id = 2; END $$");
+        assertThat(run(connection, "SELECT /*+ CONSISTENT */ b FROM things WHERE id = 2"))
+                .containsExactly("3");
         assertThat(run(connection, "DELETE /*+ INDEX(things by_owner) */ FROM things WHERE owner = 'ann' RETURNING id"))
                 .containsExactly("1");
     }

@@ -32,7 +32,8 @@ class AdviceTest {
 
     private static final String DOCUMENTS = """
             CREATE TABLE events (device STRING PARTITION KEY, at NUMBER SORT KEY, temp NUMBER, size NUMBER, GLOBAL INDEX by_size (temp PARTITION KEY))
-            INSERT INTO events VALUES ('a', 1, 20, 1), ('b', 2, NULL, NULL), ('c', 3, 25, 2)
+            INSERT INTO events VALUES ('a', 1, 20, 1), ('c', 3, 25, 2)
+            INSERT INTO events (device, at) VALUES ('b', 2)
             """;
 
     private static final String CASES = """

@@ -42,16 +42,33 @@ function nameList(input) {
     .join(", ");
 }
 
-/** @param {"Partition" | "Sort"} role @param {Table} [table] whose declared columns keep their types */
+/** By the types of DynamoDB JSON. */
+const KEY_TYPES = new Map([
+  ["S", "STRING"],
+  ["N", "NUMBER"],
+  ["B", "BINARY"],
+]);
+
+/** @param {"Partition" | "Sort"} role @param {Table} [table] whose declared columns keep their types, and whose items suggest the others */
 function keyField(role, table) {
   const name = el("input");
-  const type = choice("", ["STRING", "NUMBER", "BINARY"]);
+  const type = choice("", [...KEY_TYPES.values()]);
   const typeField = field(`Type of the ${role.toLowerCase()} key`, type);
-  name.oninput = () => (typeField.hidden = (table && columnNamed(table, name.value.trim())?.isDeclared) === true);
+  name.oninput = () => {
+    const column = table && columnNamed(table, name.value.trim());
+    typeField.hidden = column?.isDeclared === true;
+    type.value = KEY_TYPES.get(column?.stored ?? "") ?? type.value;
+  };
   return {
     element: el("div", "row", suggesting(`${role} key`, name, table?.columns.map((column) => column.name) ?? []), typeField),
     isGiven: () => name.value.trim() !== "",
-    sql: () => `${quotedName(required(name))}${typeField.hidden ? "" : ` ${type.value}`} ${role.toUpperCase()} KEY`,
+    sql() {
+      const seen = KEY_TYPES.get((table && columnNamed(table, name.value.trim()))?.stored ?? "");
+      if (!typeField.hidden && seen !== undefined && seen !== type.value) {
+        throw new Error(`The items have a ${seen} in ${name.value.trim()}; choose that type, or change the items first.`);
+      }
+      return `${quotedName(required(name))}${typeField.hidden ? "" : ` ${type.value}`} ${role.toUpperCase()} KEY`;
+    },
   };
 }
 
