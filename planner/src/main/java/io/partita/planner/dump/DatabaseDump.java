@@ -111,6 +111,7 @@ public record DatabaseDump<E extends Exception>(
                 source.at(done.incrementAndGet(), total);
             });
             rows.end();
+            writeStatements(rows.checks());
         }
     }
 

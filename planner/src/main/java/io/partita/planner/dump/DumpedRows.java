@@ -1,5 +1,6 @@
 package io.partita.planner.dump;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.StatementParser;
 import io.partita.parser.syntax.TypeName;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,6 +35,7 @@ public final class DumpedRows {
     private @Nullable Form open;
     private int rows;
     private int characters;
+    private ForeignTimes times = ForeignTimes.NONE;
 
     /** The text of a statement before and after its rows. */
     private record Form(String begin, String end) {}
@@ -67,6 +70,7 @@ public final class DumpedRows {
     }
 
     void add(Map<String, AttributeValue> item) throws IOException {
+        times = times.with(item::get, table.definition());
         Map<String, AttributeValue> undeclared = new TreeMap<>(Hidden.without(item));
         undeclared.keySet().removeAll(columns);
         undeclared.keySet().removeAll(table.rules().declarations().generated().keySet());
@@ -96,6 +100,11 @@ public final class DumpedRows {
         open = form;
         rows++;
         characters += row.length();
+    }
+
+    /** The statements after the rows. A load stores times with an offset as they are, and the new table has to note them. */
+    List<String> checks() {
+        return times == ForeignTimes.MISPLACED ? List.of("CHECK TABLE " + RuleText.ofName(table.name())) : List.of();
     }
 
     /** Ends the statement that is open. */

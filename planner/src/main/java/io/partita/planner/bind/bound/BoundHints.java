@@ -39,7 +39,8 @@ public record BoundHints(
                 choice.considered(),
                 choice.advice(),
                 (choice.departure().replacesKeys() ? access.withScanPolicy(SessionOptions.ScanPolicy.ALLOW) : access)
-                        .trusting(choice.departure().trusted()));
+                        .trusting(choice.departure().trusted())
+                        .givingOrder(choice.presorted() > 0));
     }
 
     /**

@@ -265,13 +265,48 @@ public enum TimeKeys implements ScalarFunction {
      */
     public static List<TextRange> ranges(
             @Nullable String low, @Nullable String high, SqlType type, Arguments arguments) {
-        TextRange written = ofLocalTimes(low, high, type);
-        if (type != SqlType.TIMESTAMP) {
-            return List.of(written);
+        List<TextRange> ranges = withBlanks(low, high, type);
+        if (type != SqlType.TIMESTAMP || arguments.isInUtc()) {
+            return ranges;
         }
+        ranges.add(ofInstants(low, high, arguments));
+        return merged(ranges);
+    }
+
+    /** The same for timestamps that may be written with any offset. */
+    public static List<TextRange> rangesWithOffsets(@Nullable String low, @Nullable String high, Arguments arguments) {
+        return withBlanks(
+                low == null ? null : shifted(firstShown(low, arguments), ZoneOffset.MIN, arguments),
+                high == null ? null : shifted(high, ZoneOffset.MAX, arguments),
+                SqlType.TIMESTAMP);
+    }
+
+    /** What clocks with an offset show at a time of the session. Returns null beyond the ends of the calendar. */
+    private static @Nullable String shifted(String shown, ZoneOffset offset, Arguments arguments) {
+        OffsetDateTime moment = moment(shown, arguments).withOffsetSameInstant(offset);
+        return isWritable(moment) ? StoredTimeText.of(moment.toLocalDateTime().withNano(0)) : null;
+    }
+
+    /**
+     * As {@link #horizon}, for keys with any offset.
+     *
+     * @return null if the text does not begin with a date
+     */
+    public static @Nullable AttributeValue horizonWithOffsets(String text, boolean ascending, Arguments arguments) {
+        // The texts of a day that have a blank sort before all those with a T.
+        boolean isOfT = hasSeconds(text) && text.charAt(DATE) == 'T';
+        String edge = !ascending
+                ? date(text) + "T23:59:59.999999999"
+                : isOfT ? text.substring(0, SECOND) : date(text) + "T00:00:00";
+        return TimeValues.comparable(
+                AttributeValue.of(edge + (ascending ? ZoneOffset.MAX : ZoneOffset.MIN)), arguments);
+    }
+
+    /** The ranges of the texts between two bounds, with a T or a blank. */
+    private static List<TextRange> withBlanks(@Nullable String low, @Nullable String high, SqlType type) {
         List<TextRange> ranges = new ArrayList<>();
-        ranges.add(written);
-        if (low != null && !low.endsWith("T00:00:00")) {
+        ranges.add(ofLocalTimes(low, high, type));
+        if (type == SqlType.TIMESTAMP && low != null && !low.endsWith("T00:00:00")) {
             // Behind the first day, the range above has the days with a blank, too.
             String day = date(low) + ' ';
             boolean isOneDay = high != null && high.startsWith(date(low));
@@ -279,11 +314,7 @@ public enum TimeKeys implements ScalarFunction {
                     day + begun(low, type).substring(DATE + 1),
                     day + (isOneDay ? ended(high, type).substring(DATE + 1) : END)));
         }
-        if (arguments.isInUtc()) {
-            return ranges;
-        }
-        ranges.add(ofInstants(low, high, arguments));
-        return merged(ranges);
+        return ranges;
     }
 
     /** The range of the keys without a zone, as SQL writes them. */

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.OffsetTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.expression.Scalar;
@@ -78,6 +79,11 @@ public record KeyColumn(
     /** Whether it is a timestamp that the store sorts by a text whose order is not quite that of the session. */
     public boolean sortsByText(boolean isInUtc) {
         return type().isTimestamp() && (!isPacked || (!isInUtc && !holdsInstants));
+    }
+
+    /** Whether a timestamp of an ordered key may be written with any offset. Only Partita's engine orders attributes that are not packed. */
+    public boolean mayHaveOffsets(SqlTable table) {
+        return type().isTimestamp() && !isPacked && OffsetTimes.mayBeIn(table, attribute.name(), true);
     }
 
     /** Whether a range of entries holds no more than the same range of values. */

@@ -211,7 +211,9 @@ public final class RangeBounds {
     }
 
     private List<TextRange> texts(KeyColumn column, @Nullable String low, @Nullable String high) {
-        if (column.holdsInstants()) {
+        if (column.mayHaveOffsets(path.key().target().table())) {
+            return TimeKeys.rangesWithOffsets(low, high, arguments);
+        } else if (column.holdsInstants()) {
             return List.of(TimeKeys.ofInstants(low, high, arguments));
         }
         return column.isSpelt()

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param alias what the statement calls the table, for EXPLAIN; or null
  * @param trusted the rules of a view on which the path relies, for EXPLAIN
  * @param readsEntries whether FROM names the index, so that the statement asks for its entries and not for the items of the table
+ * @param givesOrder whether the statement relies on the order of the path
  */
 public record AccessHints(
         @Nullable ScanPolicy scanPolicy,
@@ -25,7 +26,8 @@ public record AccessHints(
         boolean pinsPath,
         @Nullable String alias,
         List<Scalar> trusted,
-        boolean readsEntries) {
+        boolean readsEntries,
+        boolean givesOrder) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */
@@ -42,24 +44,33 @@ public record AccessHints(
             boolean pinsPath,
             @Nullable String alias,
             List<Scalar> trusted) {
-        this(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, trusted, false);
+        this(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, trusted, false, false);
     }
 
     /** The same for an index that FROM names. */
     public AccessHints ofEntries() {
-        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias, trusted, true);
+        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias, trusted, true, givesOrder);
     }
 
     /** One segment of a scan, numbered from 0. */
     public record Segment(int number, int of) {}
 
     public AccessHints withScanPolicy(ScanPolicy policy) {
-        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias, trusted, readsEntries);
+        return new AccessHints(
+                policy, segments, maxReadUnits, only, pinsPath, alias, trusted, readsEntries, givesOrder);
+    }
+
+    public AccessHints givingOrder(boolean value) {
+        return value == givesOrder
+                ? this
+                : new AccessHints(
+                        scanPolicy, segments, maxReadUnits, only, pinsPath, alias, trusted, readsEntries, value);
     }
 
     public AccessHints trusting(List<Scalar> rules) {
         return rules.equals(trusted)
                 ? this
-                : new AccessHints(scanPolicy, segments, maxReadUnits, only, pinsPath, alias, rules, readsEntries);
+                : new AccessHints(
+                        scanPolicy, segments, maxReadUnits, only, pinsPath, alias, rules, readsEntries, givesOrder);
     }
 }

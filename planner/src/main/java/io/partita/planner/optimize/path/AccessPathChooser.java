@@ -6,6 +6,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.OffsetTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.KeyParts;
@@ -32,6 +33,7 @@ import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.estimate.IndexTrust;
@@ -298,7 +300,7 @@ public final class AccessPathChooser {
     }
 
     private List<Scalar> conjunctsFor(AccessTarget target) {
-        List<Scalar> usable = request.rules().distrustsTimes()
+        List<Scalar> usable = OffsetTimes.areNoted(request.table())
                 ? weighing.keyConjuncts().stream()
                         .filter(conjunct -> AttributePaths.of(List.of(conjunct)).attributes().stream()
                                 .noneMatch(name -> isDistrusted(target, name)))
@@ -308,9 +310,17 @@ public final class AccessPathChooser {
     }
 
     private boolean isDistrusted(AccessTarget target, String attribute) {
-        return request.rules().distrustsTimes()
-                && target.key().contains(attribute)
-                && request.table().isTimestamp(attribute);
+        return target.key().contains(attribute)
+                && request.table().isTimestamp(attribute)
+                && (request.rules().distrustsTimes()
+                        || (OffsetTimes.areNoted(request.table()) && hasValues(attribute)));
+    }
+
+    /** A range can be widened by the possible offsets, but a lookup cannot try them all. */
+    private boolean hasValues(String attribute) {
+        return weighing.keyConjuncts().stream()
+                .anyMatch(conjunct -> KeyTerm.of(conjunct) instanceof KeyTerm.Equality equality
+                        && equality.attribute().equals(attribute));
     }
 
     /** An index that is read by its name has no entries with NULL, and PartiQL reads as DynamoDB does. */

@@ -12,6 +12,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.execute.access.IndexKeys;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.model.catalog.OffsetTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -133,7 +134,8 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
         List<Branch> branches = new ArrayList<>();
         Set<Identity> seen = new HashSet<>();
         for (AccessPath path : paths) {
-            Target target = Target.of(path, asksForItems);
+            Target target =
+                    Target.of(path, asksForItems, context.store().capabilities().hasEngine());
             List<Arguments> rows = arguments.ofEachKey(target.range()::scalars);
             for (Arguments row : rows) {
                 for (KeyCondition key : target.keys(row)) {
@@ -180,14 +182,15 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             @Nullable IndexDefinition index,
             QueryRange range,
             boolean ascending,
-            boolean asksForItems) {
+            boolean asksForItems,
+            boolean isOnEngine) {
 
-        static Target of(AccessPath path, boolean asksForItems) {
+        static Target of(AccessPath path, boolean asksForItems, boolean isOnEngine) {
             if (path instanceof AccessPath.KeyQuery query) {
-                return new Target(query.table(), null, query.range(), query.ascending(), asksForItems);
+                return new Target(query.table(), null, query.range(), query.ascending(), asksForItems, isOnEngine);
             } else if (path instanceof AccessPath.IndexQuery query) {
                 IndexDefinition index = Branch.index(query.table(), query.index());
-                return new Target(query.table(), index, query.range(), query.ascending(), asksForItems);
+                return new Target(query.table(), index, query.range(), query.ascending(), asksForItems, isOnEngine);
             }
             throw new IllegalArgumentException("not a query: " + path);
         }
@@ -247,10 +250,11 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
 
         /** The conditions on the sort key, each of its own items: null is all of them, and none is nothing. */
         private List<@Nullable SortCondition> sorts(KeySchema schema, Arguments arguments) {
-            if (range.sort() instanceof QueryRange.Times times) {
-                return new ArrayList<>(TimeRanges.of(times, arguments));
-            }
             KeyAttribute ranged = range.ranged(schema);
+            if (range.sort() instanceof QueryRange.Times times) {
+                boolean hasOffsets = ranged != null && OffsetTimes.mayBeIn(table, ranged.name(), isOnEngine);
+                return new ArrayList<>(TimeRanges.of(times, hasOffsets, arguments));
+            }
             SortRanges.Filled sort = ranged == null || range.sort() == null
                     ? SortRanges.Filled.EVERYTHING
                     : SortRanges.fill(

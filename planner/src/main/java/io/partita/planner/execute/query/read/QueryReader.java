@@ -13,6 +13,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
+import io.partita.planner.model.catalog.OffsetTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.MadeKey;
 import io.partita.planner.model.expression.Scalar;
@@ -54,6 +55,9 @@ final class QueryReader {
     /** The sort key if the items need an {@link InstantOrder}, or null. */
     private final @Nullable String instants;
 
+    /** Whether that key may hold offsets, and the statement relies on its order. The items then need an {@link OffsetOrder} instead. */
+    private final boolean ordersOffsets;
+
     private QueryReader(AccessRead read, List<Branch> branches, boolean fetches, boolean merged) {
         this.read = read;
         this.branches = branches;
@@ -62,17 +66,34 @@ final class QueryReader {
         this.overlaps = overlap(branches);
         this.isBeyondIndex = Branch.asksForItems(read.access(), read.context())
                 && branches.stream().anyMatch(Branch::isBeyondIndex);
-        this.instants = merged && read.work() == null ? instants(branches.get(0)) : null;
+        String offsets = merged ? offsets(branches.get(0), read.access(), read.context()) : null;
+        this.ordersOffsets = offsets != null;
+        this.instants = ordersOffsets ? offsets : merged && read.work() == null ? instants(branches.get(0)) : null;
     }
 
     private static @Nullable String instants(Branch branch) {
-        List<KeySchema.KeyAttribute> sorts = branch.schema().sorts();
-        int fixed = branch.sortPrefix().size();
         SqlTable table = branch.table();
-        String sort = fixed < sorts.size() ? sorts.get(fixed).name() : null;
-        return sort != null && table.isTimestamp(sort) && (!table.hasOwnTimes() || table.holdsInstants(sort))
+        String sort = timestamp(branch);
+        return sort != null && (!table.hasOwnTimes() || table.holdsInstants(sort)) ? sort : null;
+    }
+
+    private static @Nullable String offsets(Branch branch, TableAccess access, ReadContext context) {
+        String sort = access.hints().givesOrder() && context.options().dialect().isSql() ? timestamp(branch) : null;
+        return sort != null
+                        && OffsetTimes.mayBeIn(
+                                branch.table(),
+                                sort,
+                                context.store().capabilities().hasEngine())
                 ? sort
                 : null;
+    }
+
+    /** The attribute by which a query sorts its items, if that is a timestamp. */
+    private static @Nullable String timestamp(Branch branch) {
+        List<KeySchema.KeyAttribute> sorts = branch.schema().sorts();
+        int fixed = branch.sortPrefix().size();
+        String sort = fixed < sorts.size() ? sorts.get(fixed).name() : null;
+        return sort != null && branch.table().isTimestamp(sort) ? sort : null;
     }
 
     static Cursor<Item> open(AccessRead read, List<AccessPath> paths, boolean merged) {
@@ -149,7 +170,8 @@ final class QueryReader {
 
     /** Whether the pages of such a query have its items in the order of their values. */
     static boolean arePagesInOrder(TableAccess access, ReadContext context) {
-        return instants(Branch.of(List.of(access.path()), access, context).get(0)) == null;
+        Branch branch = Branch.of(List.of(access.path()), access, context).get(0);
+        return instants(branch) == null && offsets(branch, access, context) == null;
     }
 
     private static boolean fetches(AccessPath path) {
@@ -174,7 +196,9 @@ final class QueryReader {
         Cursor<Item> items = branches.size() == 1
                 ? new PagedItems(pages(branches.get(0), options, size)).opened()
                 : manyBranches(options, size);
-        if (instants != null) {
+        if (ordersOffsets) {
+            items = new OffsetOrder(items, instants, branches.get(0).ascending(), read.context());
+        } else if (instants != null) {
             items = new InstantOrder(items, instants, branches.get(0).ascending(), table().hasOwnTimes());
         }
         KeySchema key = table().description().definition().key();
@@ -200,7 +224,11 @@ final class QueryReader {
                 ? first.schema().attribute(first.key().further().size() + 1)
                 : first.schema().sort();
         if (merged && sort != null) {
-            return new MergedItems(pages, sort.name(), first.ascending(), order(first.table(), sort.name()))
+            return new MergedItems(
+                            pages,
+                            sort.name(),
+                            first.ascending(),
+                            ordersOffsets ? UnaryOperator.identity() : order(first.table(), sort.name()))
                     .opened(parallelism);
         }
         // A second thread could pass a budget by a second request.
@@ -232,14 +260,15 @@ final class QueryReader {
                 branch.key(),
                 branch.ascending(),
                 options.withConsistent(read.isCurrent(branch.table(), index)));
-        Predicate<Page> isLast = branches.size() > 1 || fetches || read.demand().likely() > 0
-                ? null
-                : page -> page.lastKey() == null
-                        || size.isEnough(page.count())
-                        || (instants != null
-                                && read.access().remainder() == null
-                                && InstantOrder.settles(
-                                        page.items(), read.demand().items(), instants, table().hasOwnTimes()));
+        Predicate<Page> isLast =
+                branches.size() > 1 || fetches || ordersOffsets || read.demand().likely() > 0
+                        ? null
+                        : page -> page.lastKey() == null
+                                || size.isEnough(page.count())
+                                || (instants != null
+                                        && read.access().remainder() == null
+                                        && InstantOrder.settles(
+                                                page.items(), read.demand().items(), instants, table().hasOwnTimes()));
         return new PageSequence(
                 pageOptions -> read.page(
                         pageOptions,

@@ -68,8 +68,7 @@ final class RangeReader {
     }
 
     private Cursor<Item> items() {
-        Cursor<Item> items =
-                OffsetWarning.watching(entries(), path, read.context().execution());
+        Cursor<Item> items = entries();
         IndexDefinition index = target.index();
         if (index != null && path.fetchesItems()) {
             items = FetchedItems.of(read, target.table(), List.of(index), items, this::isInRange);

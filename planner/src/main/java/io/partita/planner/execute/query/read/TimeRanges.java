@@ -11,6 +11,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.expression.TimeKeys.TextRange;
 import io.partita.planner.model.path.QueryRange.Times;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class TimeRanges {
     private TimeRanges() {}
 
-    /** The conditions, which no key satisfies two of; none if nothing can lie in the range. */
-    static List<SortCondition> of(Times range, Arguments arguments) {
+    /**
+     * The conditions, which no key satisfies two of; none if nothing can lie in the range.
+     *
+     * @param hasOffsets whether the keys may be written with any offset
+     */
+    static List<SortCondition> of(Times range, boolean hasOffsets, Arguments arguments) {
         String low = text(range.low(), arguments);
         String high = text(range.high(), arguments);
         boolean isKnown = (range.low() == null || low != null) && (range.high() == null || high != null);
@@ -28,7 +33,10 @@ final class TimeRanges {
             return List.of();
         }
         List<SortCondition> conditions = new ArrayList<>();
-        for (TextRange text : TimeKeys.ranges(low, high, range.type(), arguments)) {
+        List<TextRange> texts = hasOffsets && range.type() == SqlType.TIMESTAMP
+                ? TimeKeys.rangesWithOffsets(low, high, arguments)
+                : TimeKeys.ranges(low, high, range.type(), arguments);
+        for (TextRange text : texts) {
             AttributeValue last = AttributeValue.of(text.high());
             conditions.add(
                     text.low().isEmpty()

@@ -74,8 +74,9 @@ final class ChangeInPlace {
         boolean adoptsRows = !context.catalog().isOnEngine()
                 && TableTraits.hasOnlySqlWriters(planned.tags())
                 && !TableTraits.hasOnlySqlWriters(before.definition().tags());
+        TableDefinition surveyed = new TimeSurvey(context).markIn(planned, before, rewrite);
         TableDefinition after =
-                new IndexableLinks(context).markIn(adoptsRows ? withNewGuards(planned) : planned, before);
+                new IndexableLinks(context).markIn(adoptsRows ? withNewGuards(surveyed) : surveyed, before);
         this.repairs = isRepair || adoptsRows;
         this.context = context;
         this.settling = settling;

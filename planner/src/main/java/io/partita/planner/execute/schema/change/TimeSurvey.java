@@ -6,7 +6,9 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.OffsetTimes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.plan.RowRewrite;
 
 /** Makes the {@link ForeignTimes} of a table say what its rows have. */
 record TimeSurvey(ChangeContext context) {
@@ -16,7 +18,7 @@ record TimeSurvey(ChangeContext context) {
         if (definition.columns().stream().noneMatch(column -> ForeignTimes.isWatched(column, definition))) {
             return table;
         }
-        ForeignTimes found = scan(definition);
+        ForeignTimes found = scan(definition.name(), definition);
         int change = found.compareTo(ForeignTimes.of(definition));
         if (change == 0) {
             return table;
@@ -25,14 +27,31 @@ record TimeSurvey(ChangeContext context) {
         return change < 0 ? run(marked) : marked;
     }
 
-    private ForeignTimes scan(TableDefinition table) {
+    /** Returns a planned definition with the mark for the timestamps in keys that the gate has not watched so far. */
+    TableDefinition markIn(TableDefinition planned, SqlTable before, RowRewrite rewrite) {
+        TableDefinition former = before.definition();
+        boolean hasNew = planned.columns().stream()
+                .anyMatch(column -> ForeignTimes.isWatched(column, planned)
+                        && !rewrite.altered().contains(column.name())
+                        && former.columns().stream()
+                                .noneMatch(old ->
+                                        old.name().equals(column.name()) && ForeignTimes.isWatched(old, former)));
+        return hasNew
+                        && context.catalog().isOnEngine()
+                        && !OffsetTimes.areNoted(before)
+                        && scan(former.name(), planned) == ForeignTimes.MISPLACED
+                ? planned.withSchema(ForeignTimes.MISPLACED.markIn(planned.schema()))
+                : planned;
+    }
+
+    private ForeignTimes scan(String name, TableDefinition table) {
         ForeignTimes found = ForeignTimes.NONE;
         ReadOptions options = ReadOptions.DEFAULT.withConsistent(true);
         do {
             context.execution().checkRunning();
-            Page page = context.store().scan(new ScanRequest(table.name(), null, 0, 1, options));
+            Page page = context.store().scan(new ScanRequest(name, null, 0, 1, options));
             context.execution().addRequest(page.consumed(), page.scannedCount(), page.count());
-            context.checkBudget(table.name(), 1);
+            context.checkBudget(name, 1);
             for (Item item : page.items()) {
                 found = found.with(item::get, table);
             }

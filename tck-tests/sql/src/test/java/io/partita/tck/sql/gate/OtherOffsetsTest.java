@@ -7,12 +7,6 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.SQLWarning;
-import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +40,7 @@ class OtherOffsetsTest {
 
     @ParameterizedTest
     @CsvSource({"TIMESTAMP, 11:30:00+02:00", "TIMESTAMPTZ, 04:30:00.000-05", "TIMESTAMPTZ, 09:30:00+00:00"})
-    void aRangeFindsATimeWithAnOffset(String type, String time) throws SQLException {
+    void aRangeFindsATimeWithAnOffset(String type, String time) {
         load(type, "", time);
         assertThat(clients.sql(ALL)).isEqualTo("1 2 3");
         assertThat(clients.sql(NARROW)).isEqualTo("2");
@@ -56,31 +50,18 @@ class OtherOffsetsTest {
         clients.run("UPDATE events SET at = CAST(CAST(at AS TIMESTAMPTZ) AS VARCHAR)", "CHECK TABLE events");
         assertThat(clients.sql("EXPLAIN " + NARROW)).contains("IndexRange");
 
-        assertThat(warns()).isFalse();
         assertThat(clients.sql(ALL)).isEqualTo("1 2 3");
         assertThat(clients.sql(NARROW)).isEqualTo("2");
     }
 
     @ParameterizedTest
     @CsvSource({"TIMESTAMP, 11:30:00+02:00", "TIMESTAMPTZ, 04:30:00-05:00"})
-    void anIndexWithAHiddenKeyPlacesEveryOffset(String type, String time) throws SQLException {
+    void anIndexWithAHiddenKeyPlacesEveryOffset(String type, String time) {
         load(type, "WHERE at IS NOT NULL", time);
 
         assertThat(clients.sql("EXPLAIN " + NARROW)).contains("IndexRange");
-        assertThat(warns()).isFalse();
+
         assertThat(clients.sql(ALL)).isEqualTo("1 2 3");
         assertThat(clients.sql(NARROW)).isEqualTo("2");
-    }
-
-    private boolean warns() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(Clients.url(server));
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(ALL)) {
-            while (rows.next()) {
-                assertThat(rows.getInt(1)).isBetween(1, 3);
-            }
-            SQLWarning warning = statement.getWarnings();
-            return warning != null && warning.getMessage().contains("a time with an offset");
-        }
     }
 }

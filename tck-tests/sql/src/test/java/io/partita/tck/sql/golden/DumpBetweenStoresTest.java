@@ -40,6 +40,22 @@ class DumpBetweenStoresTest {
         assertThat(travel(new AmazonHome())).contains("no snapshots");
     }
 
+    @Test
+    void aRangeFindsATimeWithAnOffsetAfterALoad() {
+        Path dump = directory.resolve("times.sql");
+        partita("sql", directory.resolve("source"), "-e", """
+                CREATE TABLE readings (dev STRING PARTITION KEY, at TIMESTAMP SORT KEY);
+                INSERT /*+ STORED */ INTO readings VALUE [{'dev': 'd', 'at': '2026-05-01T03:30:00-05:00', 'note': 'found'}]""");
+        partita("dump", directory.resolve("source"), "-o", dump);
+        partita("sql", directory.resolve("copy"), "-f", dump);
+        assertThat(partita(
+                        "sql",
+                        directory.resolve("copy"),
+                        "-e",
+                        "SELECT note FROM readings WHERE dev = 'd' AND at >= TIMESTAMP '2026-05-01 08:00:00Z'"))
+                .contains("found");
+    }
+
     /** Returns the warnings of the dump of the other store. */
     private String travel(Home home) throws Exception {
         Path first = directory.resolve("first.sql");
