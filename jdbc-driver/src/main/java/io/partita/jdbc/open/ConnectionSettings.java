@@ -23,13 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** A checked value for every connection property. Immutable. */
 public final class ConnectionSettings {
     /** The defaults of a dialect with {@link Meaning#STRICT_STATEMENTS}. */
-    private static final Map<ConnectionProperty, String> STRICT = Map.of(
-            ConnectionProperty.ATOMIC_STATEMENTS,
-            "always",
-            ConnectionProperty.CONSISTENT_READS,
-            "true",
-            ConnectionProperty.WRITE_LOCKS,
-            "true");
+    private static final Map<ConnectionProperty, String> STRICT =
+            Map.of(ConnectionProperty.CONSISTENT_READS, "true", ConnectionProperty.WRITE_LOCKS, "true");
 
     public static final ConnectionSettings DEFAULT =
             new ConnectionSettings(new EnumMap<>(ConnectionProperty.class), () -> false);
