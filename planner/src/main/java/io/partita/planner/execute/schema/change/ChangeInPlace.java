@@ -215,7 +215,7 @@ final class ChangeInPlace {
             new ChangeOutcome(settling).run(lease, target.name(), () -> {
                 prepare(lease, steps, capacity, whenHeld, violations);
                 lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
-                completion.complete(lease);
+                completion.converting(conversion::convert).complete(lease);
             });
         }
         if (fillsOnline) {
@@ -515,8 +515,11 @@ final class ChangeInPlace {
         rows.forEach(row -> converted.put(row, conversion.convert(row)));
         audit.accept(rows.stream().map(converted::get).toList());
         context.send(lease, held -> {
-            List<WriteRequest> writes =
-                    StagedRows.writes(held, rows, row -> fitting(row, staging(row, converted.get(row)), steps));
+            List<WriteRequest> writes = StagedRows.writes(
+                    held,
+                    rows,
+                    row -> fitting(
+                            row, OutsideWrites.marked(context, steps, row, staging(row, converted.get(row))), steps));
             if (!writes.isEmpty() && !lease.isStored() && !context.catalog().isOnPartita()) {
                 throw new StoreException(
                         ErrorCode.ACCESS_DENIED,
