@@ -628,8 +628,6 @@ public final class Execution extends CallLimit {
         /** A value whose type is not the one that an expression takes, or that its column shows. */
         public static final String OTHER_TYPE = "01P12";
 
-        /** A write or a strong read that finds its rows in a global index, which may lag behind its table. */
-        public static final String LAGGING_INDEX = "01P13";
         /** A lock is left out, or does less than the statement may expect. */
         public static final String NOT_LOCKED = "01P14";
 
