@@ -58,7 +58,8 @@ class ThrottledStatementsTest {
                 }
                 assertThat(insert.executeBatch()).hasSize(ROWS).containsOnly(1);
             }
-            assertThat(statement.executeUpdate("UPDATE items SET n = n + 1")).isEqualTo(ROWS);
+            assertThat(statement.executeUpdate("UPDATE /*+ IN_PARTS */ items SET n = n + 1"))
+                    .isEqualTo(ROWS);
             assertThat(numbers(statement, "SELECT COUNT(*), MIN(n), MAX(n) FROM items"))
                     .containsExactly(ROWS, 1, 1);
 
