@@ -6,13 +6,15 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTies;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Optional;
 
-/** Refuses a change of a key if the new table would silently lack something that the old one has. */
+/** Refuses a change of a key if the new table would silently lack something that the old one has, or the writes of SDKs. */
 record MoveObstacles(ChangeContext context) {
 
     /** @throws QueryException INVALID_STATEMENT, with the obstacle and the way around it */
@@ -28,6 +30,7 @@ record MoveObstacles(ChangeContext context) {
         }
         List<String> attachments = attachments(name);
         refuseIf(!attachments.isEmpty(), name, String.join(" and ", attachments));
+        requireNoSdks(before, after);
         if (settings.throughput() != null) {
             context.execution()
                     .warn(
@@ -35,6 +38,27 @@ record MoveObstacles(ChangeContext context) {
                                     Execution.Warning.AUTO_SCALING_LOST,
                                     "table \"" + name
                                             + "\" is created again with its present units; if it has auto scaling, which the driver cannot see, register that again"));
+        }
+    }
+
+    /** No SDK writes a table whose key is a hidden number of the row, and a new table has no writers yet. */
+    private void requireNoSdks(SqlTable before, TableDefinition after) {
+        if (TableTraits.hasOnlySqlWriters(before.definition().tags())
+                || TableTraits.hasOnlySqlWriters(after.tags())
+                || before.definition().key().contains(PackedKey.ROW_ID)
+                || isEmpty(before)) {
+            return;
+        }
+        throw new QueryException(
+                QueryErrorCode.INVALID_STATEMENT,
+                "this change moves the rows of \"" + before.name()
+                        + "\" into a new table, and would lose what SDKs write meanwhile; stop those programs, and say so first with "
+                        + TableTraits.declaringSqlWriters(before.name()));
+    }
+
+    private boolean isEmpty(SqlTable table) {
+        try (ChangeLease none = new ChangeLease(context, table, false)) {
+            return !context.hasPage(table, null, none, rows -> !rows.isEmpty());
         }
     }
 

@@ -149,6 +149,29 @@ class ChangesBesideSdksTest {
     }
 
     @Test
+    void aNewKeyNeedsTheWordThatNoSdkWrites() throws SQLException {
+        String newKey = "ALTER TABLE bids ALTER COLUMN id TYPE TEXT";
+        String word = "ALTER TABLE bids SET (writers = 'sql')";
+        assertThatThrownBy(() -> client.run(newKey)).hasMessageEndingWith(word);
+        assertThat(amazon.store().listTables()).noneMatch(name -> name.startsWith("partita_next_"));
+
+        client.run(word);
+        client.run(newKey);
+        assertThat(client.run("SELECT price FROM bids WHERE id = '5'")).containsExactly("50");
+    }
+
+    @Test
+    void anEmptyTableAndOneWithoutAKeyNeedNoWord() throws SQLException {
+        client.script("""
+                CREATE TABLE fresh (id INT PRIMARY KEY)
+                ALTER TABLE fresh ALTER COLUMN id TYPE TEXT
+                CREATE TABLE loaded (id INT)
+                INSERT INTO loaded VALUES (7)
+                ALTER TABLE loaded ADD PRIMARY KEY (id)""");
+        assertThat(client.run("SELECT id FROM loaded WHERE id = 7")).containsExactly("7");
+    }
+
+    @Test
     void aWriteThatArrivesTwiceConvertsOnce() throws SQLException {
         amazon.with((request, service) -> {
             Answer first = service.apply(request);

@@ -61,7 +61,9 @@ class FailedChangesTest {
         try (World world = new World(kind)) {
             Client owner = world.client(Duration.ZERO);
             Client other = world.client(Duration.ZERO);
-            owner.prepare(List.of("CREATE TABLE items (id INT PRIMARY KEY, v INT)", "INSERT INTO items VALUES (1, 1)"));
+            owner.prepare(List.of(
+                    "CREATE TABLE items (id INT PRIMARY KEY, v INT) WITH (writers = 'sql')",
+                    "INSERT INTO items VALUES (1, 1)"));
             AtomicInteger left = new AtomicInteger(step);
             Behaviour failing = (request, service) -> {
                 boolean counts = fault == Fault.CANCEL || !request.operation().matches("(Describe|List|Get|Scan).*");

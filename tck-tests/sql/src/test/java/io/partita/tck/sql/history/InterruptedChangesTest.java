@@ -45,7 +45,7 @@ class InterruptedChangesTest {
         owner = world.client(Duration.ZERO);
         other = world.client(Duration.ofMinutes(30));
         other.prepare(List.of(
-                "CREATE TABLE items (id INT PRIMARY KEY, shelf INT NOT NULL, v INT)",
+                "CREATE TABLE items (id INT PRIMARY KEY, shelf INT NOT NULL, v INT) WITH (writers = 'sql')",
                 "INSERT INTO items VALUES (1, 0, 1), (2, 0, 2)"));
     }
 

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /** What the tables of a history hold, and what each statement answers, if the statements run one after another. */
 final class Model {
-    static final String CREATE = "CREATE TABLE items (id INT PRIMARY KEY, shelf INT NOT NULL, v NUMERIC, note INT)";
+    static final String CREATE =
+            "CREATE TABLE items (id INT PRIMARY KEY, shelf INT NOT NULL, v NUMERIC, note INT) WITH (writers = 'sql')";
     private static final String DUPLICATE = "!23505";
     private static final String NO_TABLE = "!42P01";
 

@@ -27,7 +27,7 @@ class PausedChangesTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE owners (id INT PRIMARY KEY)",
             "INSERT INTO owners VALUES (1), (2)",
-            "CREATE TABLE pets (id INT PRIMARY KEY, owner INT NOT NULL REFERENCES owners, v INT)",
+            "CREATE TABLE pets (id INT PRIMARY KEY, owner INT NOT NULL REFERENCES owners, v INT) WITH (writers = 'sql')",
             "INSERT INTO pets VALUES (1, 1, 10), (2, 2, 20)");
 
     private static final String READ = "SELECT * FROM pets ORDER BY id";

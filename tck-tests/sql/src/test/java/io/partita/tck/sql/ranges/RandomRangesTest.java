@@ -76,7 +76,7 @@ class RandomRangesTest {
                 Connection keyed = DriverManager.getConnection(amazon.url() + "&timeZone=Europe/Berlin");
                 Connection reference = DriverManager.getConnection(
                         "jdbc:partita:mem:beside-buckets" + seed + "?timeZone=Europe/Berlin")) {
-            new Comparison(seed, " WITH (ordered = true)", keyed, reference).run();
+            new Comparison(seed, " WITH (ordered = true, writers = 'sql')", keyed, reference).run();
         }
     }
 

@@ -264,10 +264,10 @@ class VectorSqlTest {
             strings = {
                 "ALTER TABLE items RENAME COLUMN e TO f\nALTER TABLE items RENAME COLUMN f TO e",
                 "ALTER TABLE items RENAME COLUMN label TO kind",
-                "ALTER TABLE items DROP PRIMARY KEY, ADD PRIMARY KEY (note)",
+                "ALTER TABLE items SET (writers = 'sql')\nALTER TABLE items DROP PRIMARY KEY, ADD PRIMARY KEY (note)",
                 "ALTER TABLE items RENAME TO others\nALTER TABLE others RENAME TO items",
                 "ALTER INDEX near RENAME TO close",
-                "CREATE TABLE former (LIKE items INCLUDING ALL)\nINSERT INTO former SELECT * FROM items\nDROP TABLE items\nALTER TABLE former RENAME TO items",
+                "CREATE TABLE former (LIKE items INCLUDING ALL)\nINSERT /*+ IN_PARTS */ INTO former SELECT * FROM items\nDROP TABLE items\nALTER TABLE former RENAME TO items",
                 "TRUNCATE items\nINSERT INTO items (id, e) VALUES (1, '[1,0]'), (2, '[2,0]'), (3, '[3,0]')",
                 "CREATE INDEX IF NOT EXISTS near ON items USING hnsw (e vector_ip_ops)"
             })
