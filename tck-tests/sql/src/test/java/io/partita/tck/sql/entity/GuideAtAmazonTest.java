@@ -69,7 +69,7 @@ class GuideAtAmazonTest {
             output.append(run(step.group(1)));
         }
         assertThat(output)
-                .contains("\"would write\",\"items\":10000", "6 equal, 10000 different", "10006 equal, 0 different");
+                .contains("\"would write\",\"items\":10000", "6 equal, 10,000 different", "10,006 equal, 0 different");
     }
 
     private static String guide() throws IOException {

@@ -59,7 +59,10 @@ export async function entities(table, mayCreate, open) {
           action,
         ),
         Number(row.left_out) > 0 &&
-          message("warning", `The view hides ${counted(Number(row.left_out), "item")} whose keys have other labels, or that do not name their kind.`),
+          message(
+            "warning",
+            `The view hides ${counted(Number(row.left_out), "item")} whose keys have other labels, or that do not name their kind.`,
+          ),
         ...String(row.notes)
           .split("\n")
           .map((note) => el("span", "faint", note)),
