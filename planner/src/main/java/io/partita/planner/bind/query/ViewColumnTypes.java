@@ -120,6 +120,7 @@ final class ViewColumnTypes {
                 view.name(),
                 conversion,
                 times,
+                ColumnConversion.keeps(conversion, AttributeType.S),
                 isComparable && (fixed == null ? stored instanceof Scalar.Attribute : fixed == held),
                 view.query().table().definition().key().attributes().stream()
                         .map(KeyAttribute::name)

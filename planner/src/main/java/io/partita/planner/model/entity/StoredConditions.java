@@ -226,7 +226,7 @@ public final class StoredConditions {
         List<Scalar> values = test.operands().subList(1, test.operands().size());
         return column != null
                         && column.reachesKeys()
-                        && column.resultType() == SqlType.STRING
+                        && column.keepsText()
                         && stored instanceof Scalar.Attribute
                         && !LookedUp.isIn(test)
                         && values.stream().allMatch(value -> value.isConstant() && !Spread.isSpread(value))

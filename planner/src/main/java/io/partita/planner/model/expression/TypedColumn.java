@@ -16,10 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conversion converts its only operand as a declared column does
  * @param forms examples of the forms in which times are stored, of which writes use the first; empty if they are not known
+ * @param keepsText whether it shows all stored text as it is
  * @param reachesKeys whether a key that holds the stored value can be searched by a value of the type
  */
 public record TypedColumn(
-        String view, ScalarFunction conversion, List<AttributeValue> forms, boolean reachesKeys, List<String> key)
+        String view,
+        ScalarFunction conversion,
+        List<AttributeValue> forms,
+        boolean keepsText,
+        boolean reachesKeys,
+        List<String> key)
         implements ScalarFunction {
     public Scalar around(Scalar stored) {
         return new Scalar.Call(

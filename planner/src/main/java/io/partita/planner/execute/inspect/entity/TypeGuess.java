@@ -9,6 +9,7 @@ import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.form.ExampleForm;
 import io.partita.planner.model.form.StoredTime;
 import io.partita.planner.model.type.SqlType;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,14 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
         List<AttributeValue> ofTimestamps =
                 forms.stream().filter(form -> !form.equals(StoredTime.DATE)).toList();
         if (EntitySample.areMost(ofTimestamps.size(), values.size())) {
-            return ofTimestamps(ofTimestamps, isInKey);
+            boolean hasFractions = values.stream()
+                    .anyMatch(value -> value instanceof AttributeValue.NumberValue number
+                            && number.value().stripTrailingZeros().scale() > 0);
+            return ofTimestamps(
+                    hasFractions
+                            ? ofTimestamps.stream().map(TypeGuess::withFraction).toList()
+                            : ofTimestamps,
+                    isInKey);
         } else if (EntitySample.areMost(forms.size() - ofTimestamps.size(), values.size())) {
             return new TypeGuess(SqlType.DATE, List.of(StoredTime.DATE), isInKey);
         }
@@ -71,6 +79,13 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
                 .map(type -> new TypeGuess(type, List.of(), isInKey))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Writes would cut a time to a whole number if its example were one. */
+    private static AttributeValue withFraction(AttributeValue form) {
+        return form instanceof AttributeValue.NumberValue number
+                ? AttributeValue.of(number.value().add(new BigDecimal("0.5")))
+                : form;
     }
 
     /** A search in keys has to know all forms. A write needs only the usual one. */

@@ -172,6 +172,17 @@ class ProposalsTest {
     }
 
     @Test
+    void aCopyOfARowKeepsTheFractionOfItsSeconds() throws SQLException {
+        client.run(
+                "INSERT INTO app (pk, sk, seen) SELECT 'p', 'AT#' || t, t FROM (SELECT 1767225600.123456 + n AS t FROM generate_series(1, 9) g (n)) times");
+        Proposals.create(client, "app");
+        List<String> before = client.run("SELECT sk || seen FROM app");
+        client.run("UPSERT INTO @ SELECT * FROM @"
+                .replace("@", Proposals.of(client, "app", "view_name").get(0)));
+        assertThat(client.run("SELECT sk || seen FROM app")).isEqualTo(before);
+    }
+
+    @Test
     void theSampleSkipsAheadWithinACollection() throws SQLException {
         client.script("""
     INSERT INTO app (pk, sk, text) SELECT 'T#' || t, 'AUDIT#' || n, REPEAT('x', 20000) FROM generate_series(1, 2) a (t), generate_series(1, 250) b (n)

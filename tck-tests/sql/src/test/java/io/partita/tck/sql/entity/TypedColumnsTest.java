@@ -118,6 +118,8 @@ class TypedColumnsTest {
                 "SELECT COUNT(*) FROM stops WHERE kilos > 100",
                 "SELECT a.kilos FROM stops a JOIN stops b USING (van)",
                 "UPDATE stops SET kilos = kilos + 1 WHERE van = 'v2'",
+                "DELETE FROM stops WHERE van = 'v2' AND seen = '2026-02-02' RETURNING kilos",
+                "UPDATE stops SET state = 'X' WHERE van = 'v2' AND seen = '2026-02-02' RETURNING kilos",
                 "DELETE FROM stops WHERE van = 'v2' AND kilos <> 2")) {
             assertThatThrownBy(() -> run(statement))
                     .as(statement)
@@ -215,6 +217,14 @@ class TypedColumnsTest {
                 "INSERT INTO own (pk, stopped, kilos, paid) VALUES ('VAN#v3', '2026-03-01 10:00:00', 1.26, TIMESTAMP '2026-01-01 00:00:01')");
         assertThat(stored("sk, kilos, paid", "pk = 'VAN#v3'"))
                 .containsExactly("STOP#2026-03-01T10:00:00.000Z 1.3 1767225601000");
+    }
+
+    @Test
+    void aTextThatItsTypeShortensIsFoundAsItIsShown() throws SQLException {
+        client.run("UPDATE depot SET state = 'NEW  ' WHERE pk = 'VAN#v2'");
+        client.run("CREATE VIEW short AS SELECT pk, state FROM depot WITH RULES (state VARCHAR(3))");
+        assertThat(client.run("SELECT state FROM short WHERE pk = 'VAN#v2' AND state = 'NEW'"))
+                .containsExactly("NEW", "NEW");
     }
 
     @Test
