@@ -45,38 +45,43 @@ public final class NameCheck {
      * @throws QueryException UNKNOWN_COLUMN if the policy refuses the statement; nothing has changed then
      */
     public PlanExecutor before(Plan plan, Function<Execution, List<Arguments>> arguments) {
-        boolean isStrict = execution.options().unknownNames() == UnknownNames.ERROR;
+
         boolean isQuery = plan instanceof Plan.Reading || plan instanceof Plan.Locking;
         if (plan instanceof Plan.Explaining explaining && explaining.analyze()) {
             return before(explaining.plan(), arguments);
         } else if (plan instanceof Plan.BulkWriting bulk) {
             return before(bulk.writing(), arguments);
-        } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : isQuery && isStrict) {
-            dryRun(plan, arguments);
+        }
+        boolean writes = plan instanceof Plan.Writing || (plan instanceof Plan.Staged staged && !staged.onlyReads());
+        List<UnsampledName> sought =
+                names.stream().filter(name -> writes || name.isReported()).toList();
+        if (sought.isEmpty()) {
+            return executor;
+        } else if ((isQuery || plan instanceof Plan.Writing)
+                && sought.stream()
+                        .anyMatch(
+                                name -> isRefused(name, writes) || (writes && name.use() == UnsampledName.Use.READ))) {
+            dryRun(plan, sought, arguments);
             return executor;
         } else if (plan instanceof Plan.Staged) {
             // A dry run of a write returns no rows for the next part.
-            for (UnsampledName name : names) {
-                if (isRefused(name, true)) {
+            for (UnsampledName name : sought) {
+                if (isRefused(name, writes)) {
                     throw name.refusal();
                 }
             }
         }
-        warn(names);
+        warn(sought);
         return isQuery
                 ? executor.on(new NameWatchingStore(
-                        executor.store(), new MissingNames(names, name -> execution.withdraw(name.warning()))))
+                        executor.store(), new MissingNames(sought, name -> execution.withdraw(name.warning()))))
                 : executor;
     }
 
-    private boolean readsAny() {
-        return names.stream().anyMatch(name -> name.use() == UnsampledName.Use.READ);
-    }
-
-    private void dryRun(Plan plan, Function<Execution, List<Arguments>> arguments) {
+    private void dryRun(Plan plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {
         Execution dry = execution.child();
-        AtomicInteger left = new AtomicInteger(names.size());
-        MissingNames missing = new MissingNames(names, name -> {
+        AtomicInteger left = new AtomicInteger(sought.size());
+        MissingNames missing = new MissingNames(sought, name -> {
             if (left.decrementAndGet() == 0) {
                 dry.cancel();
             }
@@ -96,7 +101,7 @@ public final class NameCheck {
             }
         }
         for (UnsampledName name : missing.list()) {
-            if (isRefused(name, changesRows)) {
+            if (isRefused(name, changesRows && plan instanceof Plan.Writing)) {
                 throw name.refusal();
             }
         }
@@ -104,11 +109,9 @@ public final class NameCheck {
     }
 
     private boolean isRefused(UnsampledName name, boolean changesRows) {
-        return switch (execution.options().unknownNames()) {
-            case AUTO -> changesRows && name.endangersData();
-            case WARN -> false;
-            case ERROR -> true;
-        };
+        return name.isTypo()
+                || (changesRows && name.endangersData())
+                || (name.isReported() && execution.options().unknownNames() == UnknownNames.ERROR);
     }
 
     /** How many rows a plan would return or write. */
@@ -127,6 +130,6 @@ public final class NameCheck {
     }
 
     private void warn(List<UnsampledName> unknown) {
-        unknown.forEach(name -> execution.warn(name.warning()));
+        unknown.stream().filter(UnsampledName::isReported).forEach(name -> execution.warn(name.warning()));
     }
 }

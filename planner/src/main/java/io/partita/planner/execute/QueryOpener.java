@@ -2,6 +2,7 @@ package io.partita.planner.execute;
 
 import io.partita.planner.execute.inspect.PlannedScans;
 import io.partita.planner.execute.query.LimitedRows;
+import io.partita.planner.execute.query.NamedItemRows;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.execute.query.RowOpener;
 import io.partita.planner.execute.query.read.Demand;
@@ -25,7 +26,8 @@ final class QueryOpener {
         long maxRows = context.execution().maxRows();
         Demand demand = maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL;
         PlannedScans.check(plan, demand, context);
-        RowCursor rows = RowOpener.open(plan, catalog, context, steps, demand);
+        RowCursor rows = NamedItemRows.open(
+                plan.accesses(), context, () -> RowOpener.open(plan, catalog, context, steps, demand));
         return maxRows > 0 ? new LimitedRows(rows, 0, maxRows) : rows;
     }
 
@@ -37,6 +39,6 @@ final class QueryOpener {
     /** At least the demanded rows of a plan, however many the statement may return. */
     static RowCursor open(Plan.Reading plan, Demand demand, SqlCatalog catalog, ReadContext context) {
         PlannedScans.check(plan, demand, context);
-        return RowOpener.open(plan, catalog, context, null, demand);
+        return NamedItemRows.open(plan.accesses(), context, () -> RowOpener.open(plan, catalog, context, null, demand));
     }
 }

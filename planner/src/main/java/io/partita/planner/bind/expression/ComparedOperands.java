@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.session.Meaning;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the operands of a comparison, of BETWEEN or of IN to types that can be compared. The first operand is compared
- * with each of the others. Only the statement and the declared columns decide; a sample only causes warnings.
+ * with each of the others. Only the statement and the declared columns decide.
  */
 public final class ComparedOperands {
     private final ExpressionBinder expressions;
@@ -68,9 +69,15 @@ public final class ComparedOperands {
             MatchedTypes.WithColumn matched =
                     expressions.matched().compared(written.get(place), operands.get(place), column);
             SqlType cast = matched.castOfColumn();
-            values.add(matched.value());
-            columns.add(cast == null ? column : new ColumnDescription(column.label(), cast, null, null));
-            casts.add(cast == null ? null : value -> Conversions.castOf(value, cast));
+            ColumnDescription typed = cast == null ? column : new ColumnDescription(column.label(), cast, null, null);
+            StoredOperands.WithColumn stored = expressions.stored().compared(matched.value(), typed, asksOrder);
+            StoredValue reading = stored.ofColumn();
+            values.add(
+                    stored.ofValue() == null
+                            ? matched.value()
+                            : stored.ofValue().of(matched.value()));
+            columns.add(typed);
+            casts.add(cast != null ? value -> Conversions.castOf(value, cast) : reading == null ? null : reading::of);
         }
         BoundRelation.Query matching =
                 new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns);
@@ -108,14 +115,18 @@ public final class ComparedOperands {
     /** The same as {@link #of} for an operator that asks which value is less. */
     List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) {
         if (bound.stream().anyMatch(expressions.orderedDocuments()::applies)) {
-            return expressions.orderedDocuments().compared(of(written, bound));
+            return expressions.orderedDocuments().compared(of(written, bound, true));
         }
-        List<Scalar> compared = of(written, bound);
+        List<Scalar> compared = of(written, bound, true);
         expressions.matched().requireOrdered(written, bound);
         return types.enums().ordered(compared, types.enums().among(bound));
     }
 
     public List<Scalar> of(List<Expression> written, List<Scalar> given) {
+        return of(written, given, false);
+    }
+
+    private List<Scalar> of(List<Expression> written, List<Scalar> given, boolean asksOrder) {
         if (types.enums().among(given) == null) {
             expressions.strict().requireRelated(written, given, QueryErrorCode.UNKNOWN_FUNCTION);
         }
@@ -166,7 +177,9 @@ public final class ComparedOperands {
         others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
         return bound.stream().anyMatch(expressions::ignoresCase)
                 ? compared.stream().map(FoldedCase::of).toList()
-                : expressions.numbers().compared(written, compared);
+                : expressions
+                        .stored()
+                        .compared(written, operands, expressions.numbers().compared(written, compared), asksOrder);
     }
 
     /** Whether a name of the catalog is compared with a literal that PostgreSQL would cut. The dialect sql may have kept all of it. */
@@ -252,12 +265,7 @@ public final class ComparedOperands {
                     ? scalar
                     : coercion.of(expressions.coercion().named(side.written(), scalar));
         }
-        AttributeType compared = other.type().stored();
-        if (side.type() == SqlType.ANY
-                && !hasFlags
-                && (compared == AttributeType.N || compared == AttributeType.BOOL)) {
-            expressions.warnOfOtherTypes(scalar, compared);
-        }
+
         return hasFlags && ScalarTypes.certain(scalar) != SqlType.BOOLEAN ? Coercion.FLAG.of(scalar) : scalar;
     }
 

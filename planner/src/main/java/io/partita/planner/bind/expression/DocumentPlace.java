@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.MemberNames;
@@ -93,9 +94,9 @@ public record DocumentPlace(
     }
 
     /** Applies the rules for likely typos. */
-    public void checkNames(Binding binding, Position written) {
+    public void checkNames(Binding binding, List<PathStep> steps, Position written) {
         if (table != null) {
-            binding.names().use(table, path, written, UnsampledName.Use.READ);
+            binding.names().use(table, path, steps, written, UnsampledName.Use.READ);
         }
     }
 

@@ -34,7 +34,6 @@ import io.partita.planner.model.expression.VectorCast;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.limit.PlanningWork;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
@@ -833,18 +832,8 @@ public final class ExpressionBinder {
                 binding.text().substring(position.offset(), position.offset() + position.length()));
     }
 
-    /** Warns if an undeclared attribute is compared with a value of one type, and the sample shows it with another. */
-    void warnOfOtherTypes(Scalar compared, AttributeType type) {
-        String table = scope == null ? null : scope.table(compared);
-        String attribute = scope == null ? null : scope.attribute(compared);
-        if (table != null && attribute != null && binding.catalog().samples().showsOtherType(table, attribute, type)) {
-            binding.warnings()
-                    .add(
-                            new Warning(
-                                    Warning.OTHER_TYPE,
-                                    attribute + " is compared with a " + type.words()
-                                            + " and has values of other types, which are never equal, less or greater; convert them with TRY_CAST"));
-        }
+    StoredOperands stored() {
+        return new StoredOperands(this, scope);
     }
 
     /** The list of the rows that a function makes. */

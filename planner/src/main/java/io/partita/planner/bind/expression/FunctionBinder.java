@@ -466,8 +466,14 @@ public final class FunctionBinder {
                                 READS_TIME.matcher(signature.name()).matches()
                                         ? bound
                                         : expressions.coercion().time(argument, bound));
+            case "STRING|BINARY" ->
+                expressions.coercion().asText(expressions.coercion().named(argument, bound));
             case "STRING" ->
-                expressions.coercion().named(argument, expressions.coercion().text(argument, bound));
+                expressions
+                        .coercion()
+                        .asText(expressions
+                                .coercion()
+                                .named(argument, expressions.coercion().text(argument, bound)));
             default -> expressions.coercion().named(argument, bound);
         };
         binding.parameters().expect(argument, parameter.expected(), null);

@@ -47,7 +47,7 @@ public record NestedBinder(
 
     private Scalar steps(Expression.FunctionCall call) {
         Scalar values = new Scalar.Call(Wildcard.EACH_STEP, expressions.bindAll(call.arguments()));
-        DocumentPlace.ofElements(values, scope).checkNames(expressions.binding(), call.position());
+        DocumentPlace.ofElements(values, scope).checkNames(expressions.binding(), List.of(), call.position());
         return values;
     }
 

@@ -7,6 +7,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeFamily;
 import io.partita.planner.model.type.ValueOrigin;
@@ -14,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the operands of operators, functions and aggregates. An operand that is known to be text is converted where a
- * number or a truth value is needed. Other operands keep their values, and the function warns of those it cannot use.
+ * Prepares the operands of operators, functions and aggregates. Text and the values of documents are converted where a
+ * number or a truth value is needed. A value that does not fit is unknown in a condition, and fails the statement elsewhere.
  */
 public final class OperandCoercion {
     private final ExpressionBinder expressions;
@@ -53,13 +54,28 @@ public final class OperandCoercion {
         boolean mayBeText = operand instanceof Scalar.Argument
                 || (!(operand instanceof Scalar.Constant) && types.of(operand) == SqlType.STRING);
         Scalar named = named(written, operand);
-        return mayBeText && !isInAssignment() ? Coercion.NUMBER.of(named) : named;
+        if (isInAssignment()) {
+            return named;
+        }
+        boolean mayVary = expressions.stored().mayVary(operand);
+        if (conditionDepth > 0) {
+            return mayVary && !mayBeText ? StoredValue.NUMBER.of(named) : mayBeText ? Coercion.NUMBER.of(named) : named;
+        }
+        Scalar read = mayBeText ? Coercion.NUMBER.of(named) : named;
+        return mayVary || (mayBeText && expressions.stored().isConvertible(operand))
+                ? StoredValue.REQUIRED_NUMBER.of(read)
+                : read;
     }
 
     /** Prepares an operand that has to be text. Documents stand for their text. */
     Scalar text(Expression written, Scalar operand) {
         TypeFamily own = TypeFamily.of(types.of(operand));
         return own == TypeFamily.DOCUMENT ? operand : expressions.matched().operand(written, operand, TypeFamily.TEXT);
+    }
+
+    /** Reads the numbers and booleans of documents as their text. */
+    public Scalar asText(Scalar operand) {
+        return expressions.stored().mayVary(operand) ? StoredValue.TEXT.of(operand) : operand;
     }
 
     /** Prepares an operand that has to be a date or a time. A function checks its constants by itself. */
@@ -72,12 +88,21 @@ public final class OperandCoercion {
     /** Prepares an operand that has to be a truth value. */
     public Scalar truth(Expression written, Scalar given) {
         Scalar operand = expressions.matched().operand(written, given, TypeFamily.BOOLEAN);
-        if (mayHoldFlag(written, operand)) {
+        if (expressions.stored().mayVary(operand)) {
+            return expressions.stored().isTrue(operand);
+        } else if (mayHoldFlag(written, operand)) {
             return Coercion.FLAG.of(operand);
         }
         return types.of(operand) == SqlType.STRING && !(operand instanceof Scalar.Constant)
                 ? Coercion.BOOLEAN.of(named(written, operand))
                 : operand;
+    }
+
+    /** The same for the operand of an aggregate, which must not pass over a value. */
+    public Scalar requiredTruth(Expression written, Scalar given) {
+        return expressions.stored().mayVary(given)
+                ? StoredValue.REQUIRED_BOOLEAN.of(named(written, given))
+                : named(written, truth(written, given));
     }
 
     /** Tests whether a BOOLEAN comes from an item, which may hold 0 or 1 for it. */

@@ -305,7 +305,7 @@ final class PredicateBinder {
         operands.add(expressions.coercion().text(like.operand(), expressions.bind(like.operand())));
         operands.add(expressions.coercion().text(like.pattern(), expressions.bind(like.pattern())));
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
-        expressions.searches().like(operands.get(0));
+        boolean ignoresCase = like.ignoringCase() || expressions.ignoresCase(operands.get(0));
         like.escape()
                 .map(expressions::bind)
                 .or(() -> expressions.dialect().escape(operands.get(1)))
@@ -313,12 +313,8 @@ final class PredicateBinder {
                     operands.set(1, expressions.dialect().pattern(operands.get(1), escape));
                     operands.add(escape);
                 });
-        operands.set(0, expressions.dialect().matched(operands.get(0), operands.get(1)));
-        return new Scalar.Call(
-                like.ignoringCase() || expressions.ignoresCase(operands.get(0))
-                        ? ScalarFunctions.ILIKE
-                        : ScalarFunctions.LIKE,
-                operands);
+        operands.set(0, expressions.stored().searched(expressions.dialect().matched(operands.get(0), operands.get(1))));
+        return new Scalar.Call(ignoresCase ? ScalarFunctions.ILIKE : ScalarFunctions.LIKE, operands);
     }
 
     // ---- IS ----

@@ -22,6 +22,7 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.StageValue;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.VectorCast;
@@ -151,6 +152,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 || function instanceof DomainCheck
                 || function instanceof TypedInput
                 || (function instanceof DialectOperand && function != DialectOperand.UNPADDED)
+                || function instanceof StoredValue
                 || function == Coercion.NUMBER) {
             return operand.apply(0);
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {

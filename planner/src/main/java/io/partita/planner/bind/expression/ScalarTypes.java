@@ -11,6 +11,7 @@ import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.IntervalOperator;
@@ -169,6 +170,7 @@ public final class ScalarTypes {
         } else if (fixed != null) {
             return fixed;
         } else if (call.function() instanceof SourceName
+                || call.function() instanceof StoredValue
                 || call.function() instanceof DocumentOrder
                 || call.function() instanceof TypedInput
                 || call.function() instanceof DialectOperand

@@ -1,7 +1,6 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.Column;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * execution does not see the values that they miss.
  */
 final class TextSearchWarnings {
-    private static final String NOT_TEXT = "has values that are not text, which LIKE never matches";
 
     private final Binding binding;
     private final @Nullable Scope scope;
@@ -26,23 +24,6 @@ final class TextSearchWarnings {
     TextSearchWarnings(Binding binding, @Nullable Scope scope) {
         this.binding = binding;
         this.scope = scope;
-    }
-
-    /** Checks the operand of LIKE. */
-    void like(Scalar searched) {
-        Scope.NestedPath nested = scope == null ? null : scope.nestedPath(searched);
-        if (nested != null
-                && binding.catalog().samples().showsNonText(binding.catalog().table(nested.table()), nested.path())) {
-            warn(nested.path(), NOT_TEXT);
-        }
-        check(
-                searched,
-                NOT_TEXT,
-                (table, attribute) -> table.column(attribute)
-                        .map(column ->
-                                column.type().stored() != null && column.type().stored() != AttributeType.S)
-                        .orElseGet(() ->
-                                binding.catalog().samples().showsOtherType(table.name(), attribute, AttributeType.S)));
     }
 
     /** Checks a value that is compared with a quoted literal or a parameter. */

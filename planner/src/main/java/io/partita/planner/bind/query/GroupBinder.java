@@ -291,9 +291,8 @@ final class GroupBinder {
                         function == AggregateFunction.SUM
                                 ? operand
                                 : expressions.numbers().converted(operand, SqlType.DOUBLE));
-            case BOOL ->
-                expressions.coercion().named(written, expressions.coercion().truth(written, operand));
-            default -> expressions.coercion().named(written, operand);
+            case BOOL -> expressions.coercion().requiredTruth(written, operand);
+            default -> expressions.coercion().asText(expressions.coercion().named(written, operand));
         };
     }
 

@@ -19,6 +19,7 @@ import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.model.catalog.MemberNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -46,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -553,8 +555,28 @@ final class RelationScope implements Scope {
             throw ambiguous(path, owners);
         }
         return owners.isEmpty()
-                ? null
+                ? member(path, place -> place.knownShape(binding))
                 : column(owners.get(0), owners.get(0).sampled(path.root()).getAsInt(), path, 0);
+    }
+
+    /** The member of the elements of one source that a name means, if a sample shows it; or null. */
+    private @Nullable Scalar member(PathExpression path, Function<DocumentPlace, MemberNames> sample) {
+        Identifier name = path.root();
+        List<FromSource> owners = nearest(name).isPresent()
+                ? List.of()
+                : sources.stream()
+                        .filter(source -> source instanceof FromSource.OfValues
+                                && sample.apply(source.place(0)).names().contains(name.text()))
+                        .toList();
+        if (owners.size() > 1) {
+            throw ambiguous(path, owners);
+        }
+        return owners.isEmpty()
+                ? null
+                : stepInto(
+                        field(owners.get(0), 0, path),
+                        Stream.concat(Stream.of(new NameStep(name, name.position())), path.steps().stream())
+                                .toList());
     }
 
     /** Reports a dot after a column that has no members, where the statement has likely left a table out. */
@@ -607,7 +629,7 @@ final class RelationScope implements Scope {
     @Override
     public Scalar stepInto(Scalar base, List<PathStep> steps) {
         Scalar member = PathSteps.stepInto(base, members.resolve(base, steps));
-        DocumentPlace.of(member, this).checkNames(binding, steps.get(0).position());
+        DocumentPlace.of(member, this).checkNames(binding, steps, steps.get(0).position());
         return member;
     }
 
@@ -631,6 +653,11 @@ final class RelationScope implements Scope {
     private @Nullable Scalar assume(PathExpression path) {
         if (isHidden) {
             return ofOuter(Objects.requireNonNull(outer).assume(path), path);
+        }
+        Scalar member = member(path, place -> place.shape(binding));
+        if (member != null) {
+            resolved.add(Owner.THIS);
+            return member;
         }
         List<FromSource.OfTable> tables = sources.stream()
                 .filter(FromSource.OfTable.class::isInstance)

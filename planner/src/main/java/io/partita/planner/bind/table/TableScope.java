@@ -124,7 +124,7 @@ public final class TableScope implements Scope {
                     names.checkSecondDot(table, first.name(), expression);
                 }
                 Path path = new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size())));
-                return new Scalar.Attribute(names.use(table, path, expression.position(), use));
+                return new Scalar.Attribute(names.use(table, path, steps, expression.position(), use));
             }
             if (steps.isEmpty() && alias != null && !hidesTable(expression.root())) {
                 return new Scalar.WholeItem();
@@ -134,7 +134,7 @@ public final class TableScope implements Scope {
             names.checkDot(table, expression);
         }
         Path path = new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps));
-        return new Scalar.Attribute(names.use(table, path, expression.position(), use));
+        return new Scalar.Attribute(names.use(table, path, steps, expression.position(), use));
     }
 
     private boolean isRowIdentity(PathExpression path) {
@@ -219,6 +219,11 @@ public final class TableScope implements Scope {
 
     public String attribute(Identifier name, Use use) {
         return table.entity() != null && Entity.isPiece(name.text()) ? name.text() : names.use(table, name, use);
+    }
+
+    /** The attribute of an item that the statement stores whole. */
+    public String stored(Identifier name) {
+        return table.entity() != null && Entity.isPiece(name.text()) ? name.text() : names.stored(table, name);
     }
 
     /** The declared column of exactly this name. */

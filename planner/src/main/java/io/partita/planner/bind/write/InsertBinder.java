@@ -338,8 +338,7 @@ public final class InsertBinder {
         List<Expression> row = new ArrayList<>();
         map.entries().forEach(entry -> {
             columns.add(new InsertedColumn(
-                    scope.attribute(new Identifier(entry.name(), true, entry.position()), Use.ASSIGNED),
-                    entry.position()));
+                    scope.stored(new Identifier(entry.name(), true, entry.position())), entry.position()));
             row.add(entry.value());
         });
         return item(columns, row, map.position());

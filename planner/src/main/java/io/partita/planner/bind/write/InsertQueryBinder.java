@@ -239,7 +239,7 @@ final class InsertQueryBinder {
         attributes.stream()
                 .filter(name -> !binding.names().isUnsampled(name)
                         || columns.stream().noneMatch(column -> name.equals(column.attribute())))
-                .forEach(name -> scope.attribute(new Identifier(name, true, source.position()), Use.ASSIGNED));
+                .forEach(name -> scope.stored(new Identifier(name, true, source.position())));
         if (attributes.size() != columns.size()) {
             throw BindingRefusals.invalid(
                     "the query has " + columns.size() + " columns for " + attributes.size() + " attributes",

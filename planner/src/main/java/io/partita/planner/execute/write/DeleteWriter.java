@@ -11,7 +11,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,26 +43,27 @@ final class DeleteWriter {
             return new KeyedRequest(request, this::deleted, null);
         }
         return condition == null || GuardedWrites.isForStore(condition)
-                ? new KeyedRequest(request, this::deleted, item -> PendingWrite.Step.over(Written.NOTHING))
+                ? new KeyedRequest(request, this::deleted, this::lookAt)
                 : new KeyedRequest(GuardedWrites.askingForItem(delete.table(), request), this::deleted, this::lookAt);
     }
 
-    /** Evaluates a predicate that is too large for the store. */
+    /** Evaluates a predicate that the store cannot judge. The item comes back only then. */
     private PendingWrite.Step lookAt(@Nullable Item item) {
         PendingWrite.Step nothing = PendingWrite.Step.over(Written.NOTHING);
-        Scalar predicate = Objects.requireNonNull(delete.condition());
+        Scalar predicate = delete.condition();
+        if (item == null || predicate == null) {
+            return nothing;
+        }
         WritePlan.Guard guard = new WritePlan.Guard(List.of(predicate), predicate, List.of());
-        return item == null
-                ? nothing
-                : new GuardedWrites(delete.table(), guard, null, delete.returned(), arguments)
-                        .start(item, () -> nothing);
+        return new GuardedWrites(delete.table(), guard, null, delete.returned(), arguments).start(item, () -> nothing);
     }
 
     private WriteOptions lenient(@Nullable Condition condition) {
         Condition exists = WriteKeys.exists(delete.table());
-        WriteOptions options =
-                WriteOptions.onlyIf(condition == null ? exists : new Condition.And(List.of(exists, condition)));
-        return delete.returned() == null ? options : options.returning(ReturnValues.ALL_OLD);
+        return new WriteOptions(
+                condition == null ? exists : new Condition.And(List.of(exists, condition)),
+                delete.returned() == null ? ReturnValues.NONE : ReturnValues.ALL_OLD,
+                KeyedRequest.needsItem(delete.condition(), arguments));
     }
 
     private WriteOptions strict(@Nullable Condition condition) {

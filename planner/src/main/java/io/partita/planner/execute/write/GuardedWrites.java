@@ -71,7 +71,7 @@ final class GuardedWrites {
         this.assignments = assignments;
         this.returned = returned;
         this.arguments = arguments;
-        this.condition = guard.condition() == null ? null : ConditionTranslator.translate(guard.condition(), arguments);
+        this.condition = guard.condition() == null ? null : ConditionTranslator.certain(guard.condition(), arguments);
     }
 
     /** Whether the store should check a condition. Otherwise the item is read, and written on condition that it is unchanged. */
@@ -151,7 +151,9 @@ final class GuardedWrites {
 
         private WriteRequest makeRequest(boolean isWhole) {
             Change change = change(new UpdateTranslator(item, isWhole, arguments));
-            Condition all = conditions(change.conditions());
+            Condition all = isWhole && KeyedRequest.needsItem(guard.condition(), arguments)
+                    ? asRead(change.conditions())
+                    : conditions(change.conditions());
             if (isForStore(all)) {
                 return request(change, all);
             } else if (!isWhole) {

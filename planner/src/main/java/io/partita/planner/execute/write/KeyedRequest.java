@@ -37,8 +37,13 @@ record KeyedRequest(
 
     /** The condition with these arguments, or null if it always holds. */
     static @Nullable Condition condition(@Nullable Scalar predicate, Arguments arguments) {
-        Condition condition = predicate == null ? null : ConditionTranslator.translate(predicate, arguments);
+        Condition condition = predicate == null ? null : ConditionTranslator.certain(predicate, arguments);
         return condition == null || ConditionTranslator.isAlways(condition) ? null : condition;
+    }
+
+    /** Whether an item that fails the condition of a predicate may still satisfy the predicate, so that the writer has to look at it. */
+    static boolean needsItem(@Nullable Scalar predicate, Arguments arguments) {
+        return predicate != null && !ConditionTranslator.isExact(predicate, arguments);
     }
 
     static QueryException conditionFailed() {

@@ -46,7 +46,7 @@ final class UpdateWriter {
         Change change =
                 new UpdateTranslator(Item.EMPTY, false, arguments).translate(update.table(), update.assignments());
         conditions.addAll(change.conditions());
-        boolean mayNeedItem = !change.conditions().isEmpty();
+        boolean mayNeedItem = !change.conditions().isEmpty() || KeyedRequest.needsItem(update.condition(), arguments);
         return key == null
                 ? nothingToDo()
                 : new KeyedRequest(

@@ -196,6 +196,17 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return Optional.empty();
     }
 
+    /** Whether a key, or the hidden key or the filter of an index, is made of an attribute. */
+    public boolean isIndexed(String attribute) {
+        return definition().key().contains(attribute)
+                || definition().indexes().stream().anyMatch(index -> index.key().contains(attribute))
+                || definition().vectorIndexes().stream()
+                        .anyMatch(index -> index.attributes().contains(attribute))
+                || (kept.isDecoded()
+                        && rowRules().packed().values().stream()
+                                .anyMatch(key -> key.attributes().contains(attribute)));
+    }
+
     /** Whether a column holds timestamps, of whichever kind. */
     public boolean isTimestamp(String attribute) {
         return column(attribute).filter(column -> column.type().isTimestamp()).isPresent();

@@ -4,7 +4,6 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -106,9 +105,6 @@ public final class TableSamples {
 
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
-
-        /** Null until a statement has asked for them. */
-        volatile @Nullable NonTextPaths nonText;
 
         /** The items themselves; null until a view has asked for them. */
         volatile @Nullable List<Item> items;
@@ -238,18 +234,6 @@ public final class TableSamples {
         Slot slot = slot(table);
         recentTypes(table, false);
         return slot.forms;
-    }
-
-    /** Whether a sample as new as that of {@link #recent} has a value at a path that is neither text nor NULL. */
-    public boolean showsNonText(SqlTable table, Path path) {
-        Slot slot = slot(table);
-        if (slot.nonText == null) {
-            slot.nonText = NonTextPaths.of(List.of());
-            read(table, slot, STATEMENT_ITEMS);
-        } else {
-            recentTypes(table, false);
-        }
-        return slot.nonText.contains(path);
     }
 
     /** The names within the maps of the present sample. It reads nothing. */
@@ -483,9 +467,7 @@ public final class TableSamples {
             slot.hasPlannedMembers = false;
             onChange.run();
         }
-        if (slot.nonText != null) {
-            slot.nonText = NonTextPaths.of(items);
-        }
+
         long now = clock.millis();
         return new Sample(SeenTypes.of(items, table, now), extent, limit, now);
     }

@@ -128,8 +128,7 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
         } else if ((type == AttributeType.M || ARRAYS.contains(type)) && resemblesJson(text.value())) {
             return document(text, type, known, arguments);
         } else if (known != null && isTime(text) && (isOfTime() || TimeForm.isEvident(text, known))) {
-            return warnedOf(
-                    TimeForm.like(TimeForm.ofKind(text, known, arguments), known, name, arguments), type, arguments);
+            return required(TimeForm.like(TimeForm.ofKind(text, known, arguments), known, name, arguments), type);
         } else if (origin == Origin.EXPIRY && isTime(text)) {
             return AttributeValue.of(Moments.instant(text, arguments, name).getEpochSecond());
         }
@@ -143,18 +142,18 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
                             + ", so text for it loses its spelling; CAST(… AS VARCHAR) keeps it",
                     arguments);
         }
-        return warnedOf(Objects.requireNonNullElse(scalar, text), type, arguments);
+        return required(Objects.requireNonNullElse(scalar, text), type);
     }
 
-    private AttributeValue warnedOf(AttributeValue value, AttributeType expected, Arguments arguments) {
+    private AttributeValue required(AttributeValue value, AttributeType expected) {
 
         if (value instanceof StringValue text && expected != AttributeType.S) {
-            warn(
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
                     "\"" + name + "\" is a " + expected.words() + ", and the statement has text for it; "
                             + (expected == AttributeType.N && isTime(text)
                                     ? "UNIX_TIMESTAMP(…) gives seconds since 1970"
-                                    : "write CAST(… AS VARCHAR) if that is intended"),
-                    arguments);
+                                    : "write CAST(… AS VARCHAR) if that is intended"));
         }
         return value;
     }

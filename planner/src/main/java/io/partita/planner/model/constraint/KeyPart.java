@@ -66,7 +66,7 @@ public record KeyPart(
                         .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    static String describe(@Nullable AttributeValue value) {
+    public static String describe(@Nullable AttributeValue value) {
         return ScalarText.of(value == null ? AttributeValue.nullValue() : value);
     }
 }

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
@@ -25,7 +26,9 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
         return conjuncts.stream()
                 .flatMap(conjunct -> conjunct instanceof Scalar.Call call
                                 && Arrays.stream(functions).anyMatch(call.function()::equals)
-                                && SourceName.strip(call.operands().get(0)).equals(input)
+                                && SourceName.strip(StoredValue.stripText(
+                                                call.operands().get(0)))
+                                        .equals(input)
                         ? Stream.of(call.operands().subList(1, call.operands().size()))
                         : Stream.empty())
                 .filter(values -> values.stream().allMatch(Scalar::isConstant));
@@ -64,11 +67,14 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
 
     /** Untyped text stands for one value if the input is text, or if it spells nothing else. */
     private Scalar typed(Scalar input, Scalar value) {
-        if (!(value instanceof Scalar.Call call && call.function() == UntypedText.MARK)) {
+        if (!(value instanceof Scalar.Call call
+                && (call.function() == UntypedText.MARK || UntypedText.isConverting(call)))) {
             return value;
         }
         Scalar text = UntypedText.strip(value);
-        return isText(input) || (known.value(text) != null && !UntypedText.isAmbiguous(known.value(text)))
+        return isText(input)
+                        || text instanceof Scalar.Call
+                        || (known.value(text) != null && !UntypedText.isAmbiguous(known.value(text)))
                 ? text
                 : value;
     }
@@ -76,7 +82,7 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
     /** Whether an input is text in every item that qualifies. */
     boolean isText(Scalar input) {
         return KeyEquation.isPiece(input)
-                || of(input, ScalarFunctions.LIKE).findAny().isPresent()
+                || of(input, ScalarFunctions.LIKE).anyMatch(pattern -> matchesOnlyText(literal(pattern.get(0))))
                 || of(input, ScalarFunctions.HAS_TYPE)
                         .anyMatch(type -> AttributeType.S.name().equals(literal(type.get(0))))
                 || KeyEquation.keys(table)
@@ -93,7 +99,12 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
     boolean hasOneLength(Scalar input) {
         return of(input, ScalarFunctions.LIKE)
                 .map(pattern -> literal(pattern.get(0)))
-                .anyMatch(pattern -> pattern != null && !pattern.contains("%"));
+                .anyMatch(pattern -> pattern != null && matchesOnlyText(pattern) && !pattern.contains("%"));
+    }
+
+    /** LIKE also matches the text of a number or a boolean. */
+    private static boolean matchesOnlyText(@Nullable String pattern) {
+        return pattern != null && !pattern.matches("%*-?[0-9._%]*|[truefals_%]*");
     }
 
     static @Nullable String literal(Scalar scalar) {

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.predicate.AttributePaths;
@@ -155,7 +156,7 @@ public record KeyEquation(
 
     /** The name of the attribute that a scalar is, or null. */
     public static @Nullable String nameOf(Scalar scalar) {
-        return SourceName.strip(scalar) instanceof Scalar.Attribute attribute
+        return SourceName.strip(StoredValue.stripText(scalar)) instanceof Scalar.Attribute attribute
                         && attribute.path().isTopLevel()
                 ? attribute.path().attribute()
                 : null;

@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.form.StoredTime;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -161,7 +162,7 @@ public final class SolvedKey {
         if (!open.isEmpty()) {
             Scalar part = open.get(0);
             Scalar cased = part instanceof Scalar.Call call && OTHER_CASE.contains(call.function())
-                    ? SourceName.strip(call.operands().get(0))
+                    ? SourceName.strip(StoredValue.stripText(call.operands().get(0)))
                     : part;
             String following = open.size() == 1
                     ? ""

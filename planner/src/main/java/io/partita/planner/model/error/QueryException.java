@@ -142,7 +142,7 @@ public final class QueryException extends RuntimeException {
 
     /** Whether an expression has failed for its values, as a division by zero does. */
     public boolean isOfValue() {
-        return code.sqlState().startsWith("22");
+        return code.sqlState().startsWith("22") || getCause() instanceof UnfitValue;
     }
 
     /** Whether the values of one row have caused it, so that other rows may succeed. */

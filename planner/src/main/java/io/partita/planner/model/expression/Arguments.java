@@ -234,13 +234,6 @@ public record Arguments(
         }
     }
 
-    /** Reports that MIN or MAX compares values of an operand that differ in type. */
-    public void reportMixedTypes(Scalar operand) {
-        if (execution != null) {
-            execution.warnOfMixedTypes(name(operand));
-        }
-    }
-
     private static String name(Scalar operand) {
         return Objects.requireNonNullElse(SourceName.of(operand), "an expression");
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.planner.model.error.QueryException;
@@ -103,9 +104,7 @@ public final class CandidateSets {
         List<AttributeValue> values = new ArrayList<>(scalars.size());
         for (Scalar scalar : scalars) {
             AttributeValue value = scalar.evaluate(row, arguments);
-            if (!Truth.isKnown(value)
-                    || isLongResult(scalar, value)
-                    || (UntypedText.isMarked(scalar) && UntypedText.isAmbiguous(value))) {
+            if (!Truth.isKnown(value) || isLongResult(scalar, value) || UntypedText.standsForSeveral(scalar, value)) {
                 return null;
             }
             values.add(value);
@@ -140,16 +139,22 @@ public final class CandidateSets {
 
     private static @Nullable Set<AttributeValue> evaluate(List<Scalar> operands, Arguments arguments) {
         Set<AttributeValue> candidates = new HashSet<>();
+        AttributeType first = null;
+        boolean converts = false;
+        boolean isMixed = false;
         for (Scalar operand : operands) {
             AttributeValue value = isFixed(operand) ? operand.evaluate(Row.EMPTY, arguments) : null;
             if (value == null || isLongResult(operand, value)) {
                 return null;
             }
             for (AttributeValue each : Spread.isSpread(operand) ? Spread.elements(value) : List.of(value)) {
+                first = first == null ? each.type() : first;
+                converts |= UntypedText.converts(operand, each);
+                isMixed |= each.type() != first && Truth.isKnown(each);
                 candidates.addAll(UntypedText.equalValues(operand, each, arguments));
             }
         }
-        return candidates;
+        return converts && isMixed ? null : candidates;
     }
 
     /** Literals and parameters are on the heap anyway; what functions make of them could fill it. */

@@ -2,12 +2,11 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Comparisons. Values of different types are different, and neither is less than the other: {@code =} between them
- * is false, {@code <} is unknown.
+ * Comparisons. Unless {@link UntypedText} converts one, values of different types are different, and neither is less than the
+ * other: {@code =} between them is false, {@code <} is unknown.
  */
 public final class Comparisons {
     private Comparisons() {}
@@ -19,16 +18,29 @@ public final class Comparisons {
             if (!Truth.isKnown(left) || !Truth.isKnown(right)) {
                 return Truth.UNKNOWN;
             }
-            return Truth.of(areEqual(operands.get(0), left, operands.get(1), right, arguments) == whenEqual);
+            Boolean areEqual = areEqual(operands.get(0), left, operands.get(1), right, arguments);
+            return areEqual == null ? Truth.UNKNOWN : Truth.of(areEqual == whenEqual);
         };
     }
 
-    /** Compares the known values of two operands, either of which may be {@link UntypedText}. */
-    static boolean areEqual(
+    /** Compares the known values of two operands, either of which may be {@link UntypedText}. Returns null if the answer is unknown. */
+    static @Nullable Boolean areEqual(
             Scalar left, AttributeValue leftValue, Scalar right, AttributeValue rightValue, Arguments arguments) {
-        return Objects.equals(
-                UntypedText.beside(rightValue, left, leftValue, arguments),
-                UntypedText.beside(leftValue, right, rightValue, arguments));
+        AttributeValue first = compared(left, leftValue, right, rightValue, arguments);
+        AttributeValue second = compared(right, rightValue, left, leftValue, arguments);
+        return first == null || second == null ? null : first.equals(second);
+    }
+
+    /** The value of an operand as it is compared with that of another one; null if it cannot be converted. */
+    private static @Nullable AttributeValue compared(
+            Scalar operand,
+            @Nullable AttributeValue value,
+            Scalar other,
+            @Nullable AttributeValue otherValue,
+            Arguments arguments) {
+        return value != null && otherValue != null && UntypedText.converts(other, otherValue)
+                ? StoredValue.read(value, otherValue.type())
+                : UntypedText.beside(otherValue, operand, value, arguments);
     }
 
     static Evaluation equalExact(boolean whenEqual) {
@@ -90,8 +102,8 @@ public final class Comparisons {
             Scalar right,
             @Nullable AttributeValue rightValue,
             Arguments arguments) {
-        AttributeValue first = UntypedText.beside(rightValue, left, leftValue, arguments);
-        AttributeValue second = UntypedText.beside(leftValue, right, rightValue, arguments);
+        AttributeValue first = compared(left, leftValue, right, rightValue, arguments);
+        AttributeValue second = compared(right, rightValue, left, leftValue, arguments);
         return areComparable(first, second) ? Integer.signum(ValueOrder.ASCENDING.compare(first, second)) : null;
     }
 

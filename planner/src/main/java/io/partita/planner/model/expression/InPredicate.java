@@ -3,6 +3,7 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** IN: the operand first, then the candidates. */
@@ -14,7 +15,7 @@ final class InPredicate {
         return (operands, row, arguments) -> {
             AttributeValue value = operands.get(0).evaluate(row, arguments);
             Set<AttributeValue> candidates = arguments.candidates().of(operands, arguments);
-            if (candidates != null) {
+            if (candidates != null && !mayBeConverted(value, operands.get(1), arguments)) {
                 return lookUp(value, candidates);
             }
             arguments.spend(operands.size());
@@ -25,9 +26,12 @@ final class InPredicate {
                 for (AttributeValue each : Spread.isSpread(operand) || candidate == null
                         ? Spread.elements(candidate)
                         : List.of(candidate)) {
-                    if (!Truth.isKnown(value) || !Truth.isKnown(each)) {
+                    Boolean isEqual = Truth.isKnown(value) && Truth.isKnown(each)
+                            ? Comparisons.areEqual(operands.get(0), value, operand, each, arguments)
+                            : null;
+                    if (isEqual == null) {
                         unknown = true;
-                    } else if (Comparisons.areEqual(operands.get(0), value, operand, each, arguments)) {
+                    } else if (isEqual) {
                         return Truth.TRUE;
                     }
                 }
@@ -42,6 +46,17 @@ final class InPredicate {
             AttributeValue value = operands.get(0).evaluate(row, arguments);
             return Truth.of(value != null && isAmong(value, operands, row, arguments));
         };
+    }
+
+    /** A set of candidates that convert has only values of one type, so the first one speaks for all. */
+    private static boolean mayBeConverted(@Nullable AttributeValue value, Scalar first, Arguments arguments) {
+        if (!Truth.isKnown(value) || !UntypedText.isConverting(first)) {
+            return false;
+        }
+        AttributeValue candidate = first.evaluate(Row.EMPTY, arguments);
+        return (Spread.isSpread(first) ? Spread.elements(candidate).stream() : Stream.ofNullable(candidate))
+                .limit(1)
+                .anyMatch(each -> each.type() != value.type() && UntypedText.converts(first, each));
     }
 
     private static AttributeValue lookUp(@Nullable AttributeValue value, Set<AttributeValue> candidates) {

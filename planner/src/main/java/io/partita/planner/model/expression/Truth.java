@@ -117,9 +117,11 @@ public final class Truth {
     static Evaluation nullIfEqual() {
         return (operands, row, arguments) -> {
             AttributeValue value = operands.get(0).evaluate(row, arguments);
-            return isKnown(value)
-                            && value.equals(UntypedText.beside(
-                                    value, operands.get(1), operands.get(1).evaluate(row, arguments), arguments))
+            AttributeValue other = isKnown(value) ? operands.get(1).evaluate(row, arguments) : null;
+            return value != null
+                            && other != null
+                            && Boolean.TRUE.equals(
+                                    Comparisons.areEqual(operands.get(0), value, operands.get(1), other, arguments))
                     ? UNKNOWN
                     : value;
         };

@@ -10,6 +10,10 @@ import java.time.LocalDateTime;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +24,49 @@ import org.jspecify.annotations.Nullable;
 public enum UntypedText implements ScalarFunction {
     MARK,
     /** Beside a member of a JSON value, text in double quotes means a JSON string, and nothing else. */
-    BESIDE_JSON;
+    BESIDE_JSON,
+    /**
+     * Also converts the other side: a number or a boolean reads the value of each item as its own type, and is unknown beside one that
+     * does not fit. The store cannot do that, so its condition only narrows the items.
+     */
+    CONVERTING;
+
+    private static final Set<String> TRUTH_WORDS = Set.of("true", "false", "yes", "no");
 
     /** Marks a constant. */
     public static Scalar of(Scalar constant) {
         return new Scalar.Call(MARK, List.of(constant));
+    }
+
+    public static Scalar converting(Scalar constant) {
+        return new Scalar.Call(CONVERTING, List.of(constant));
+    }
+
+    public static boolean isConverting(Scalar scalar) {
+        return scalar instanceof Scalar.Call call && call.function() == CONVERTING;
+    }
+
+    /** Whether an operand with this value converts the values that it is compared with. */
+    public static boolean converts(Scalar operand, @Nullable AttributeValue value) {
+        return (value instanceof NumberValue || value instanceof AttributeValue.BooleanValue) && isConverting(operand);
+    }
+
+    /** Whether a value is text that also stands for the 0 or 1 which mappers store for a boolean. */
+    public static boolean isTruthWord(AttributeValue value) {
+        return value instanceof StringValue text
+                && text.value().length() <= "false".length()
+                && TRUTH_WORDS.contains(text.value().toLowerCase(Locale.ROOT));
+    }
+
+    private static @Nullable AttributeValue flag(Scalar operand, StringValue text) {
+        return isConverting(operand) && isTruthWord(text)
+                ? AttributeValue.of(Truth.isTrue(TextReadings.bool(text.value())) ? 1 : 0)
+                : null;
+    }
+
+    /** Whether an operand with this value equals values of several types. */
+    public static boolean standsForSeveral(Scalar operand, @Nullable AttributeValue value) {
+        return converts(operand, value) || (isMarked(operand) && isAmbiguous(value));
     }
 
     public static boolean isMarked(Scalar scalar) {
@@ -66,6 +108,7 @@ public enum UntypedText implements ScalarFunction {
         }
         List<AttributeValue> values = readings(text.value());
         values.add(0, value);
+        Optional.ofNullable(flag(operand, text)).ifPresent(values::add);
         BigDecimal seconds = epochSeconds(value, arguments);
         if (seconds != null && !Moments.isMilliseconds(seconds)) {
             values.add(AttributeValue.of(seconds));
@@ -90,7 +133,7 @@ public enum UntypedText implements ScalarFunction {
         if (reading == null && other instanceof NumberValue number) {
             BigDecimal seconds = epochSeconds(value, arguments);
             return seconds == null
-                    ? value
+                    ? Objects.requireNonNullElse(flag(operand, text), value)
                     : AttributeValue.of(seconds.movePointRight(Moments.isMilliseconds(number.value()) ? 3 : 0));
         }
         return reading == null ? value : reading;

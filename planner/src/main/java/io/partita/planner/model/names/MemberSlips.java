@@ -10,13 +10,15 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The names within maps that one statement has likely misspelt. For one thread. */
+/** The names within maps that one statement uses, and that the sample lacks. For one thread. */
 final class MemberSlips {
     private static final int MOST_CHECKED = 100;
 
@@ -24,6 +26,7 @@ final class MemberSlips {
     private final SessionOptions options;
     private final List<UnsampledName> slips = new ArrayList<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
+    private final List<Path> assigned = new ArrayList<>();
     private int checked;
     /** The slips from this place on belong to the path that was checked last. */
     private int firstOfLast;
@@ -34,7 +37,7 @@ final class MemberSlips {
     }
 
     /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
-    void check(SqlTable table, Path path, Position written, UnsampledName.Use use) {
+    void check(SqlTable table, Path path, Position written, UnsampledName.Use use, Predicate<String> isDeliberate) {
         firstOfLast = slips.size();
         if (path.isTopLevel()
                 || !options.dialect().isSql()
@@ -46,22 +49,31 @@ final class MemberSlips {
         }
         samples.recent(table, false);
         MemberNames seen = samples.memberNames(table).within(path.attribute());
+        // A declaration allows any member but a likely typo. The name of an unsampled attribute is checked by itself.
+        boolean mayBeUnknown =
+                table.column(path.attribute()).isEmpty() && !seen.types().isEmpty();
+        if (use == UnsampledName.Use.ASSIGNED) {
+            assigned.add(path);
+        }
         for (int place = 0; place < path.steps().size(); place++) {
             if (path.steps().get(place) instanceof Path.Name step) {
                 List<String> known = seen.names();
                 Optional<String> intended =
                         known.contains(step.name()) ? Optional.empty() : Misspellings.intended(step.name(), known);
-                if (intended.isPresent()) {
+                boolean isUnknown = mayBeUnknown && !known.contains(step.name());
+                mayBeUnknown &= !isUnknown;
+                if (intended.isPresent() || isUnknown) {
                     tables.put(table.name(), table);
                     slips.add(new UnsampledName(
                             new Identifier(step.name(), false, written),
                             new Path(path.attribute(), path.steps().subList(0, place + 1)),
                             List.of(table.name()),
                             use,
-                            intended.get(),
-                            true,
+                            intended.orElse(null),
+                            intended.isPresent(),
                             false,
-                            false));
+                            false,
+                            isDeliberate.test(step.name())));
                 }
             }
             seen = seen.after(path.steps().get(place));
@@ -84,6 +96,12 @@ final class MemberSlips {
 
     /** The names to look for in the items that the statement reads. */
     Stream<UnsampledName> checked() {
-        return slips.stream();
+        return slips.stream().filter(name -> name.isSlip() || (name.endangersData() && !isAssigned(name.path())));
+    }
+
+    private boolean isAssigned(Path member) {
+        return assigned.stream()
+                .anyMatch(path -> path.attribute().equals(member.attribute())
+                        && Collections.indexOfSubList(path.steps(), member.steps()) == 0);
     }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.Column;
@@ -51,6 +52,7 @@ public final class StatementNames {
     private boolean followsTables;
     private boolean hasSqlTable;
     private boolean hasDocumentTable;
+    private int deliberateDepth;
     private final boolean jsonHasArrows;
     private final MemberSlips members;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
@@ -58,6 +60,8 @@ public final class StatementNames {
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
     private final Set<String> qualifiers = new HashSet<>();
+    private final Set<String> assigned = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
     private final Set<String> tableNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<UnsampledName> strayDots = new LinkedHashSet<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
@@ -67,7 +71,7 @@ public final class StatementNames {
 
     private record MentionKey(List<String> tables, String attribute) {}
 
-    private record Mention(List<SqlTable> tables, Identifier name, Use use) {}
+    private record Mention(List<SqlTable> tables, Identifier name, Use use, boolean isDeliberate) {}
 
     public StatementNames(TableSamples samples, SessionOptions options) {
         this.closesSqlTables = options.hasOnSqlTables(Meaning.DECLARED_NAMES);
@@ -164,7 +168,7 @@ public final class StatementNames {
         }
         Optional<Column> known =
                 tables.stream().flatMap(table -> find(table, name).stream()).findFirst();
-        Mention mention = new Mention(tables, name, use);
+        Mention mention = new Mention(tables, name, use, deliberateDepth > 0);
         // Attributes from before a table was closed can still be read and removed.
         boolean needsOpenTable = known.isEmpty()
                 ? use != Use.REMOVED
@@ -187,13 +191,35 @@ public final class StatementNames {
             tables.stream().filter(SqlTable::isSqlTable).forEach(table -> undeclared.put(table.name(), table));
         }
         String attribute = known.map(Column::name).orElse(name.text());
+        if (use == Use.ASSIGNED || use == Use.REMOVED) {
+            (use == Use.ASSIGNED ? assigned : removed).add(attribute);
+        }
         tables.forEach(table -> listener.accept(table, attribute));
         return attribute;
     }
 
+    /** Records that a statement stores an attribute of a whole item. Such a name is data, so it is never refused as a typo. */
+    public String stored(SqlTable table, Identifier name) {
+        deliberateDepth++;
+        try {
+            return use(table, name, Use.ASSIGNED);
+        } finally {
+            deliberateDepth--;
+        }
+    }
+
     /** Records a use of the steps that follow an attribute, and returns the path. */
-    public Path use(SqlTable table, Path path, Position written, Use use) {
-        members.check(table, path, written, use);
+    public Path use(SqlTable table, Path path, List<PathStep> steps, Position written, Use use) {
+        members.check(
+                table,
+                path,
+                written,
+                use,
+                member -> deliberateDepth > 0
+                        || steps.stream()
+                                .anyMatch(step -> step instanceof NameStep name
+                                        && name.isSubscript()
+                                        && name.name().text().equals(member)));
         return path;
     }
 
@@ -217,9 +243,11 @@ public final class StatementNames {
         boolean followed = followsTables;
         closesSqlTables &= ofView.hasOnSqlTables(Meaning.DECLARED_NAMES);
         followsTables |= !ofView.has(Meaning.DECLARED_NAMES);
+        deliberateDepth++;
         try {
             return binder.get();
         } finally {
+            deliberateDepth--;
             closesSqlTables = closed;
             followsTables = followed;
         }
@@ -290,7 +318,15 @@ public final class StatementNames {
                 List.of(new Path.Name(((NameStep) path.steps().get(0)).name().text())));
         incomplete.put(table.name(), table);
         strayDots.add(new UnsampledName(
-                path.root(), member, List.of(table.name()), Use.READ, null, false, hasFixedType, true));
+                path.root(),
+                member,
+                List.of(table.name()),
+                Use.READ,
+                null,
+                false,
+                hasFixedType,
+                true,
+                deliberateDepth > 0));
     }
 
     /** Refuses an unknown name before a dot, if the tables can have no undeclared attribute that it might mean. */
@@ -323,7 +359,7 @@ public final class StatementNames {
         members.tested(attribute);
         strayDots.removeIf(dot -> dot.name().text().equals(attribute));
         unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute) && mention.use() == Use.READ
-                ? new Mention(mention.tables(), mention.name(), Use.TESTED)
+                ? new Mention(mention.tables(), mention.name(), Use.TESTED, mention.isDeliberate())
                 : mention);
     }
 
@@ -360,7 +396,7 @@ public final class StatementNames {
                                         .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
                                         .limit(MOST_REPORTED)
                                         .map(this::describe)
-                                        .filter(name -> name.use() == Use.READ || name.isSlip()),
+                                        .filter(name -> name.endangersData() || name.isReported()),
                                 Stream.concat(
                                         members.checked(), strayDots.stream().limit(MOST_REPORTED)))
                         .toList());
@@ -386,7 +422,10 @@ public final class StatementNames {
                 .map(Column::name)
                 .filter(name -> !name.equals(written))
                 .toList();
-        Optional<String> intended = Misspellings.intended(written, known);
+        // A statement that assigns one name and removes the other renames an attribute.
+        Optional<String> intended = Misspellings.intended(written, known)
+                .filter(other -> !(assigned.contains(written) && removed.contains(other))
+                        && !(removed.contains(written) && assigned.contains(other)));
         Optional<String> nearest = intended.or(() -> known.stream()
                         .filter(name -> UnsampledName.begins(written, name))
                         .findFirst())
@@ -401,7 +440,8 @@ public final class StatementNames {
                 nearest.orElse(null),
                 intended.isPresent(),
                 areAllDeclared,
-                qualifiers.contains(written));
+                qualifiers.contains(written),
+                mention.isDeliberate());
     }
 
     private static List<String> names(List<SqlTable> tables) {

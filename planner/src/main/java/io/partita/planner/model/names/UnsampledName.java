@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param isSlip whether it is a likely slip of that name
  * @param areAllDeclared whether the tables are SQL tables whose samples have no undeclared attributes
  * @param isQualifier whether a dot follows it
+ * @param isDeliberate whether it stands in a stored view, or may be data: in a subscript, or in an item that is stored whole
  */
 public record UnsampledName(
         Identifier name,
@@ -28,7 +29,8 @@ public record UnsampledName(
         @Nullable String nearest,
         boolean isSlip,
         boolean areAllDeclared,
-        boolean isQualifier) {
+        boolean isQualifier,
+        boolean isDeliberate) {
     /** What a statement does with a name. A later constant takes precedence over an earlier one. */
     public enum Use {
         REMOVED,
@@ -40,17 +42,35 @@ public record UnsampledName(
 
     /** The same name as a likely slip of an attribute that an item has. */
     public UnsampledName asSlipOf(String attribute) {
-        return new UnsampledName(name, path, tables, use, attribute, true, areAllDeclared, isQualifier);
+        return new UnsampledName(name, path, tables, use, attribute, true, areAllDeclared, isQualifier, isDeliberate);
     }
 
     UnsampledName tested() {
         return new UnsampledName(
-                name, path, tables, use == Use.READ ? Use.TESTED : use, nearest, isSlip, areAllDeclared, isQualifier);
+                name,
+                path,
+                tables,
+                use == Use.READ ? Use.TESTED : use,
+                nearest,
+                isSlip,
+                areAllDeclared,
+                isQualifier,
+                isDeliberate);
     }
 
     /** Whether a write must not change rows if the name is unknown. */
     public boolean endangersData() {
-        return use == Use.READ && (isSlip || areAllDeclared);
+        return isDeliberate ? use == Use.READ && (isSlip || areAllDeclared) : use == Use.READ || use == Use.TESTED;
+    }
+
+    /** Whether no statement may use the name if it is unknown. */
+    public boolean isTypo() {
+        return isSlip && !isDeliberate;
+    }
+
+    /** Whether a statement that runs reports the name if it is unknown. Absence is normal for a member, and for a name that is tested for it. */
+    public boolean isReported() {
+        return isSlip || (use == Use.READ && (path.isTopLevel() || isQualifier));
     }
 
     public Warning warning() {
@@ -65,10 +85,19 @@ public record UnsampledName(
     public QueryException refusal() {
         return new QueryException(
                 QueryErrorCode.UNKNOWN_COLUMN,
-                absence() + advice() + " If the name is right, "
-                        + (path.isTopLevel() ? "declare it with ALTER TABLE … ADD COLUMN, or " : "")
-                        + "set unknownNames=warn",
+                absence() + advice() + " If the name is right, " + cure(),
                 name.position());
+    }
+
+    private String cure() {
+        if (path.isTopLevel()) {
+            return "declare it: ALTER TABLE " + RuleText.ofName(tables.get(0)) + " ADD COLUMN "
+                    + (name.quoted() ? '"' + name.text().replace("\"", "\"\"") + '"' : RuleText.ofName(name.text()))
+                    + " ANY";
+        }
+        return isDeliberate
+                ? "test it with IS MISSING before you read it"
+                : "write it as a subscript: ['" + name.text().replace("'", "''") + "']";
     }
 
     QueryException refusalOfClosedTable() {
@@ -96,7 +125,7 @@ public record UnsampledName(
     }
 
     private String absence() {
-        return noColumn() + (use == Use.READ ? ", and no item that was read has it" : "");
+        return noColumn() + (use == Use.READ || use == Use.TESTED ? ", and no item that was read has it" : "");
     }
 
     private String advice() {

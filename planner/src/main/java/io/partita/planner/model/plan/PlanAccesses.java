@@ -23,6 +23,7 @@ public record PlanAccesses(
         boolean isSmall,
         boolean hasScan,
         boolean followsChanges,
+        boolean readsDocuments,
         Map<String, Set<String>> indexes) {
     private static final int FEW_ITEMS = 200;
 
@@ -40,6 +41,7 @@ public record PlanAccesses(
                 areSmall(all),
                 all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan),
                 follows(root),
+                readDocuments(all),
                 indexes);
     }
 
@@ -54,7 +56,14 @@ public record PlanAccesses(
                 areSmall(all),
                 queries.stream().anyMatch(query -> query.accesses().hasScan()),
                 queries.stream().anyMatch(query -> query.accesses().followsChanges()),
+                readDocuments(all),
                 indexes(all));
+    }
+
+    private static boolean readDocuments(List<TableAccess> accesses) {
+        return accesses.stream()
+                .flatMap(access -> access.path().targets().stream())
+                .anyMatch(target -> !target.table().isSqlTable());
     }
 
     private static boolean areSmall(List<TableAccess> accesses) {

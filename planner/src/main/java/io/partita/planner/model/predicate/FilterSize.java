@@ -6,6 +6,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.UntypedText;
 import java.util.List;
 
@@ -70,13 +71,14 @@ public final class FilterSize {
     private static int readingBytes(Scalar predicate) {
         if (!(predicate instanceof Scalar.Call call)) {
             return 0;
-        } else if (call.function() == Coercion.FLAG) {
+        } else if (call.function() == Coercion.FLAG || call.function() == StoredValue.SEARCHED) {
             return BYTES_OF_TEST / 2 + pathBytes(call);
         }
         boolean equates = call.function() == ScalarFunctions.EQUAL
                 || call.function() == ScalarFunctions.NOT_EQUAL
                 || call.function() == ScalarFunctions.IN;
-        int total = 0;
+        int total =
+                call.operands().stream().anyMatch(UntypedText::isConverting) ? BYTES_OF_TEST / 2 + pathBytes(call) : 0;
         for (Scalar operand : call.operands()) {
             if (UntypedText.isMarked(operand)) {
                 total += equates ? 3 * BYTES_OF_CANDIDATE : BYTES_OF_TEST + 2 * pathBytes(call);

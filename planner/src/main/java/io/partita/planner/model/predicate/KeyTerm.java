@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,10 @@ public sealed interface KeyTerm {
         if (function == ScalarFunctions.OR) {
             return anyOf(call.operands());
         }
-        String name = attribute(call.operands().get(0));
+        String name = attribute(
+                function == ScalarFunctions.LIKE
+                        ? StoredValue.stripText(call.operands().get(0))
+                        : call.operands().get(0));
         if (name == null) {
             return null;
         }

@@ -4,6 +4,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -87,7 +88,7 @@ public final class Pushable {
             return isMeasured(operands.get(0)) && areConstant(operands.subList(1, operands.size()));
         }
         if (known == ScalarFunctions.LIKE) {
-            return operands.get(0) instanceof Scalar.Attribute && LikeText.isPlain(operands);
+            return StoredValue.stripText(operands.get(0)) instanceof Scalar.Attribute && LikeText.isPlain(operands);
         }
         return TESTS.contains(known)
                 && operands.get(0) instanceof Scalar.Attribute

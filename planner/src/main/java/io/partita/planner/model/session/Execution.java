@@ -522,13 +522,6 @@ public final class Execution extends CallLimit {
         }
     }
 
-    /** Warns that MIN or MAX has compared values of different types, unless the attribute has a warning already. */
-    public void warnOfMixedTypes(String attribute) {
-        synchronized (warnings) {
-            mismatches(attribute);
-        }
-    }
-
     private TypeMismatches mismatches(String attribute) {
         return (TypeMismatches) warnings.computeIfAbsent(attribute, key -> new TypeMismatches(attribute));
     }

@@ -44,10 +44,8 @@ final class TypeMismatches implements Supplier<Warning> {
                 .mapToLong(counter -> counter.count)
                 .max()
                 .orElse(0);
-        String finding = count == 0
-                ? "values of several types, which MIN and MAX order by type first"
-                : count + (count == 1 ? " value that is" : " values that are") + " not of type " + expected
-                        + " and could not be used";
+        String finding = count + (count == 1 ? " value that is" : " values that are") + " not of type " + expected
+                + " and could not be used";
         return new Warning(
                 Warning.OTHER_TYPE,
                 name + " has " + finding + "; convert with CAST or TRY_CAST, or find the items with TYPEOF");

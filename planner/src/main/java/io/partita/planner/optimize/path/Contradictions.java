@@ -85,7 +85,20 @@ final class Contradictions {
         }
         PlanningWork.checkRunning();
         Item item = Item.of(Map.of(attribute, literal));
-        return conjuncts.stream().anyMatch(conjunct -> isRefuted(conjunct, item));
+        return conjuncts.stream()
+                .filter(conjunct -> !UntypedText.converts(value, literal) || convertsAlike(conjunct, literal))
+                .anyMatch(conjunct -> isRefuted(conjunct, item));
+    }
+
+    /** Whether a conjunct converts stored values as the comparison with a literal does, so that the literal speaks for all that equal it. */
+    private boolean convertsAlike(Scalar conjunct, AttributeValue literal) {
+        return conjunct instanceof Scalar.Call call
+                && call.operands().size() > 1
+                && call.operands().get(0) instanceof Scalar.Attribute
+                && call.operands().stream()
+                        .skip(1)
+                        .allMatch(other -> UntypedText.isConverting(other)
+                                && known.type(UntypedText.strip(other)) == literal.type());
     }
 
     private boolean isRefuted(Scalar conjunct, Item item) {
@@ -148,7 +161,7 @@ final class Contradictions {
             return false;
         }
         if (low.type() != high.type()) {
-            return true;
+            return !UntypedText.isConverting(lower.value()) && !UntypedText.isConverting(upper.value());
         }
         if (!low.type().isOrdered()) {
             return false;

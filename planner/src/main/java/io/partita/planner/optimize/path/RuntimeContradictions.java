@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.expression.Condition.Comparator;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
@@ -14,6 +15,7 @@ import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,7 +107,7 @@ public final class RuntimeContradictions {
                 && new PredicateSimplifier(Set.of()).simplify(condition).equals(TRUE);
         if (!isTrue && values.stream().noneMatch(Spread::isLookedUp)) {
             List<Scalar> operands = new ArrayList<>(List.of(condition));
-            values.stream().filter(UntypedText::isMarked).forEach(operands::add);
+            operands.addAll(values.stream().anyMatch(UntypedText::isMarked) ? values : List.of());
             conditions.add(operands.size() == 1 ? condition : new Scalar.Call(new UnlessAmbiguous(), operands));
         }
     }
@@ -122,7 +124,7 @@ public final class RuntimeContradictions {
         return List.of();
     }
 
-    /** Evaluates its first operand, but is true if another operand is text that stands for several values. */
+    /** Evaluates its first operand, but is true if another operand stands for several values that the others may tell apart. */
     private record UnlessAmbiguous() implements ScalarFunction {
         @Override
         public String symbol() {
@@ -136,10 +138,19 @@ public final class RuntimeContradictions {
 
         @Override
         public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-            boolean isAmbiguous = operands.stream()
-                    .skip(1)
-                    .flatMap(text -> Spread.elements(text.evaluate(row, arguments)).stream())
-                    .anyMatch(UntypedText::isAmbiguous);
+            boolean isAmbiguous = false;
+            boolean converts = false;
+            Set<AttributeType> types = EnumSet.noneOf(AttributeType.class);
+            for (Scalar operand : operands.subList(1, operands.size())) {
+                AttributeValue given = operand.evaluate(row, arguments);
+                for (AttributeValue value :
+                        Spread.isSpread(operand) || given == null ? Spread.elements(given) : List.of(given)) {
+                    isAmbiguous |= UntypedText.isMarked(operand) && UntypedText.isAmbiguous(value);
+                    converts |= UntypedText.converts(operand, value);
+                    types.add(value.type());
+                }
+            }
+            isAmbiguous |= converts && types.size() > 1;
             return (isAmbiguous ? TRUE : operands.get(0)).evaluate(row, arguments);
         }
     }

@@ -3,12 +3,14 @@ package io.partita.engine.api.reduction;
 import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.reduction.ColumnTest.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,18 @@ public record ColumnTests(EncodedColumns columns) {
         }
         byte[][] encoded = parts.stream().map(ColumnTests::utf8).toArray(byte[][]::new);
         return () -> columns.isText(place) ? Verdict.of(columns.hasParts(place, encoded)) : Verdict.DECODE;
+    }
+
+    /** Tests the type of an attribute that is a number or a text. */
+    public @Nullable ColumnTest hasType(Path path, Predicate<AttributeType> test) {
+        int place = placeOf(path);
+        return place < 0
+                ? null
+                : () -> columns.isText(place)
+                        ? Verdict.of(test.test(AttributeType.S))
+                        : columns.fixedPoint(place) == EncodedColumns.NOT_FIXED
+                                ? Verdict.DECODE
+                                : Verdict.of(test.test(AttributeType.N));
     }
 
     private int placeOf(Path path) {

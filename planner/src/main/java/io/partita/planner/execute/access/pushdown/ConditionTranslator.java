@@ -15,10 +15,17 @@ import io.partita.planner.model.expression.LikePattern;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.StoredValue;
+import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.predicate.AttributePaths;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Says a predicate as a condition of the store: one that is true for exactly those items for which the predicate is
@@ -31,20 +38,56 @@ public final class ConditionTranslator {
     private final Arguments arguments;
     private final ComparisonTranslator comparisons;
 
-    private ConditionTranslator(Arguments arguments) {
+    /** Where a comparison converts the values of items, the condition lets such items through, or keeps them out. */
+    private final boolean admitsOtherTypes;
+
+    private ConditionTranslator(Arguments arguments, boolean admitsOtherTypes) {
         this.arguments = arguments;
+        this.admitsOtherTypes = admitsOtherTypes;
         this.comparisons = new ComparisonTranslator(arguments);
     }
 
     /**
-     * The condition.
+     * The condition. Unless it {@linkplain #isExact is exact}, it also holds for items that only the predicate itself can judge.
+     *
      *
      * @throws io.partita.planner.model.error.QueryException TYPE_MISMATCH if an argument has a type that the operator
      *     does not take
      * @throws IllegalArgumentException if the predicate cannot be pushed, which is a defect of the plan
      */
     public static Condition translate(Scalar predicate, Arguments arguments) {
-        return new ConditionTranslator(arguments).whenTrue(predicate);
+        return new ConditionTranslator(arguments, true).whenTrue(predicate);
+    }
+
+    /** The same without those items, for a write. If only such items can qualify, it is one that the store has to find false. */
+    public static Condition certain(Scalar predicate, Arguments arguments) {
+        Condition condition = new ConditionTranslator(arguments, false).whenTrue(predicate);
+        if (!isNever(condition) || isExact(predicate, arguments)) {
+            return condition;
+        }
+        Path some = Path.of(
+                AttributePaths.of(List.of(predicate)).attributes().iterator().next());
+        return new Condition.And(List.of(new Condition.Exists(some), new Condition.NotExists(some)));
+    }
+
+    /** Whether the store can judge every item, because the predicate converts no stored value. */
+    public static boolean isExact(Scalar predicate, Arguments arguments) {
+        return !predicate.has(part -> part instanceof Scalar.Call call
+                && (call.function() == StoredValue.SEARCHED
+                        || !convertedTo(List.of(part), arguments).isEmpty()));
+    }
+
+    /** The types to which some operands convert the values of items. */
+    private static Set<AttributeType> convertedTo(List<Scalar> operands, Arguments arguments) {
+        Set<AttributeType> types = EnumSet.noneOf(AttributeType.class);
+        for (Scalar operand : operands) {
+            if (UntypedText.isConverting(operand)) {
+                values(operand, arguments)
+                        .filter(each -> UntypedText.converts(operand, each))
+                        .forEach(each -> types.add(each.type()));
+            }
+        }
+        return types;
     }
 
     /** Whether a translated condition holds for every item. */
@@ -83,13 +126,75 @@ public final class ConditionTranslator {
             case AND -> connect(wanted, wanted, operands);
             case OR -> connect(!wanted, wanted, operands);
             case NOT -> when(!wanted, operands.get(0));
-            case IS_TRUE -> settle(wanted, whenTrue(operands.get(0)));
+            case IS_TRUE ->
+                settle(
+                        wanted,
+                        new ConditionTranslator(arguments, admitsOtherTypes == wanted).whenTrue(operands.get(0)));
+            case LIKE -> searched(wanted, operands);
             default ->
-                operands.get(0) instanceof Scalar.Call call
-                                && Coercion.FLAG.strip(call) instanceof Scalar.Attribute flag
-                        ? ofFlag(wanted, function, flag, operands)
-                        : comparison(wanted, function, operands);
+                withOtherTypes(
+                        operands.get(0) instanceof Scalar.Call call
+                                        && Coercion.FLAG.strip(call) instanceof Scalar.Attribute flag
+                                ? ofFlag(wanted, function, flag, operands)
+                                : comparison(wanted, function, operands),
+                        operands);
         };
+    }
+
+    /** The store matches only text with a pattern. */
+    private Condition searched(boolean wanted, List<Scalar> operands) {
+        List<Scalar> plain = new ArrayList<>(operands);
+        plain.set(0, StoredValue.stripText(operands.get(0)));
+        Condition ofText = test(wanted, ScalarFunctions.LIKE, plain);
+        if (plain.equals(operands) || isNever(ofText)) {
+            return ofText;
+        }
+        Path path = ((Scalar.Attribute) plain.get(0)).path();
+        Condition isText = new Condition.HasType(path, AttributeType.S);
+        return admitsOtherTypes
+                ? Conditions.any(
+                        List.of(ofText, Conditions.all(List.of(new Condition.Exists(path), Conditions.not(isText)))))
+                : Conditions.all(List.of(ofText, isText));
+    }
+
+    /** Completes the condition of a comparison for the items whose values it converts. */
+    private Condition withOtherTypes(Condition ofSameType, List<Scalar> operands) {
+        Set<AttributeType> converted = convertedTo(operands, arguments);
+        Path path = operands.stream()
+                .map(Coercion.FLAG::strip)
+                .flatMap(each ->
+                        each instanceof Scalar.Attribute attribute ? Stream.of(attribute.path()) : Stream.empty())
+                .findFirst()
+                .orElse(null);
+        if (path == null || converted.isEmpty() || (isNever(ofSameType) && haveOneType(operands))) {
+            return ofSameType;
+        }
+        List<Condition> parts = new ArrayList<>(List.of(ofSameType));
+        if (!admitsOtherTypes) {
+            converted.forEach(type -> parts.add(new Condition.HasType(path, type)));
+            return Conditions.all(parts);
+        }
+        Stream.of(AttributeType.S, AttributeType.N, AttributeType.BOOL)
+                .filter(type -> !converted.equals(Set.of(type)))
+                .forEach(type -> parts.add(new Condition.HasType(path, type)));
+        return Conditions.any(parts);
+    }
+
+    /** Whether the known constants of a comparison have one type, so that no value of any type can satisfy it if none of that type does. */
+    private boolean haveOneType(List<Scalar> operands) {
+        return operands.stream()
+                        .filter(Scalar::isConstant)
+                        .flatMap(operand -> values(operand, arguments))
+                        .map(AttributeValue::type)
+                        .filter(type -> type != AttributeType.NULL)
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    private static Stream<AttributeValue> values(Scalar constant, Arguments arguments) {
+        AttributeValue value = constant.evaluate(Row.EMPTY, arguments);
+        return Spread.isSpread(constant) ? Spread.elements(value).stream() : Stream.ofNullable(value);
     }
 
     /** Compares a declared BOOLEAN with constants. The numbers 0 and 1 qualify where FALSE and TRUE do. */

@@ -1,5 +1,7 @@
 package io.partita.planner.execute.inspect.namecheck;
 
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.names.Misspellings;
 import io.partita.planner.model.names.UnsampledName;
@@ -8,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The unsampled names of one execution that no item has had so far. Safe to share between threads. */
 public final class MissingNames {
@@ -42,10 +45,25 @@ public final class MissingNames {
     synchronized void observe(String table, Item item) {
         for (int i = names.size() - 1; i >= 0; i--) {
             UnsampledName name = names.get(i);
-            if (name.path().in(item) != null && name.tables().contains(table)) {
+            if (has(item.get(name.path().attribute()), name.path().steps())
+                    && name.tables().contains(table)) {
                 onFound.accept(names.remove(i));
             }
         }
+    }
+
+    /** A subscript stands for all elements of a list. */
+    private static boolean has(@Nullable AttributeValue value, List<Path.Step> steps) {
+        if (value == null || steps.isEmpty()) {
+            return value != null;
+        }
+        List<Path.Step> further = steps.subList(1, steps.size());
+        if (steps.get(0) instanceof Path.Name member) {
+            return value instanceof AttributeValue.MapValue map
+                    && has(map.entries().get(member.name()), further);
+        }
+        return value instanceof AttributeValue.ListValue list
+                && list.elements().stream().anyMatch(element -> has(element, further));
     }
 
     /** Looks in a whole item for a rare attribute that a name is a slip of. */

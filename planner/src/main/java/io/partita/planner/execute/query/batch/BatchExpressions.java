@@ -10,6 +10,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.type.IntegerRange;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -104,6 +105,8 @@ public final class BatchExpressions {
     private @Nullable NumberVector computed(ScalarFunction function, List<Scalar> operands) {
         if (function == ScalarFunctions.NEGATE) {
             return arithmetic(ScalarFunctions.MINUS, ZERO, operands.get(0));
+        } else if (function instanceof StoredValue reading && reading.keepsNumbers()) {
+            return numbers(operands.get(0));
         } else if (function == DialectFunction.IN_RANGE) {
             NumberVector whole = numbers(operands.get(0));
             return whole == null

@@ -15,7 +15,6 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ record AccessRead(
 
     AccessRead {
         Scalar remainder = access.remainder();
-        Scalar settled = remainder == null ? null : TimeValues.settled(remainder, context.arguments());
+        Scalar settled = Remainders.of(access, context.arguments());
         access = settled == null || settled == remainder ? access : access.withRemainder(settled);
     }
 

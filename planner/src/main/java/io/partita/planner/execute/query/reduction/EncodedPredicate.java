@@ -9,7 +9,9 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.UntypedText;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -90,7 +92,7 @@ record EncodedPredicate(ColumnTests tests, Arguments arguments) {
 
     /** Takes a pattern whose only special characters are percent signs. */
     private @Nullable ColumnTest like(List<Scalar> operands) {
-        return operands.get(0) instanceof Scalar.Attribute attribute
+        return StoredValue.stripText(operands.get(0)) instanceof Scalar.Attribute attribute
                         && value(operands.get(1)) instanceof AttributeValue.StringValue pattern
                         && (operands.size() == 2 || AttributeValue.of("\\").equals(value(operands.get(2))))
                         && pattern.value().indexOf('%') >= 0
@@ -100,7 +102,10 @@ record EncodedPredicate(ColumnTests tests, Arguments arguments) {
     }
 
     private @Nullable AttributeValue value(Scalar scalar) {
-        return scalar instanceof Scalar.Constant || (scalar instanceof Scalar.Argument argument && !argument.spread())
+        boolean converts = UntypedText.isConverting(scalar) && scalar.isConstant();
+        return converts
+                        || scalar instanceof Scalar.Constant
+                        || (scalar instanceof Scalar.Argument argument && !argument.spread())
                 ? scalar.evaluate(Row.EMPTY, arguments)
                 : null;
     }

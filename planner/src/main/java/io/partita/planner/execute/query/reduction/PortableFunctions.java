@@ -15,6 +15,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.TimeExtreme;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
@@ -51,6 +52,7 @@ final class PortableFunctions {
         add("concatenation", DocumentConcatenation.values());
         add("folded", FoldedCase.values());
         add("untyped", UntypedText.values());
+        add("stored", StoredValue.values());
         add("interval", IntervalOperator.values());
         FunctionLibrary.all().stream()
                 .filter(function ->

@@ -12,6 +12,7 @@ import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.PageWork;
 import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.query.read.Remainders;
 import io.partita.planner.execute.query.read.StepRows;
 import io.partita.planner.execute.query.read.TableReader;
 import io.partita.planner.execute.query.reduction.PagePlan.Computing;
@@ -21,7 +22,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
@@ -80,9 +80,9 @@ public final class ReducedRead implements PageWork {
             steps.add(0, step(each));
         }
         nodes.add(0, leaf);
-        Scalar remainder = leaf.access().remainder();
+        Scalar remainder = Remainders.of(leaf.access(), context.arguments());
         if (remainder != null) {
-            steps.add(0, new Keeping(TimeValues.settled(remainder, context.arguments())));
+            steps.add(0, new Keeping(remainder));
         }
         PagePlan plan = new PagePlan(steps, summary);
         return plan.width() <= ItemShape.MAX_NAMES && plan.scalars().stream().allMatch(PortableFunctions::isPortable)

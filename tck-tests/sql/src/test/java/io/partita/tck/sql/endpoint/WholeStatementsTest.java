@@ -64,7 +64,7 @@ class WholeStatementsTest {
         refused("INSERT INTO prices (id, price) VALUES (201, 1), (202, 1), (201, 1), (203, 1)", "23505");
         refused("UPDATE prices SET price = 10 / (id - 30) WHERE id <= 60", "22012");
 
-        client.run("UPDATE prices SET price = 'n/a' WHERE id = 120");
+        client.run("UPDATE prices SET price = CAST('n/a' AS VARCHAR) WHERE id = 120");
         refused("UPDATE prices SET price = price * 100", "42804");
     }
 

@@ -8,6 +8,7 @@ import io.partita.tck.sql.estimates.Client;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -60,6 +61,9 @@ class RandomEntitiesTest {
             ">= ?",
             "IS NOT NULL");
 
+    /** A key holds the text of a value, so it finds no other spelling, such as '07' for 7. Queries avoid the constants that have one. */
+    private static final Map<String, String> SPELT_ONCE = Map.of("7", "70", "TRUE", "'true'");
+
     private Random random;
 
     static LongStream seeds() {
@@ -81,7 +85,7 @@ class RandomEntitiesTest {
       CREATE INDEX other ON keyed (gpk STRING PARTITION KEY, gsk STRING SORT KEY)
       CREATE TABLE heap (n NUMBER PARTITION KEY)""");
             for (int n = 0; n < 300; n++) {
-                client.run(filled("INSERT INTO heap VALUE {'n': " + n + ", 'a': @, 'b': $, 'c': @}"));
+                client.run(filled("INSERT INTO heap VALUE {'n': " + n + ", 'a': @, 'b': $, 'c': @}", Map.of()));
             }
             client.run("DELETE FROM heap WHERE (" + partition + " || " + sort + ") IS NULL");
             client.run("UPDATE heap SET pk = " + partition + ", sk = " + sort + ", gpk = 'G' || c, gsk = 'G' || b");
@@ -90,7 +94,7 @@ class RandomEntitiesTest {
                     + view.formatted("heap"));
             int answered = 0;
             for (int turn = 0; turn < 60; turn++) {
-                String query = filled(query());
+                String query = filled(query(), SPELT_ONCE);
                 String parameter = pick(VALUES).replace("'", "");
                 List<String> expected = rows(client, query.replace("shown", "of_heap"), parameter);
                 assertThat(rows(client, query.replace("shown", "of_keyed"), parameter))
@@ -113,11 +117,12 @@ class RandomEntitiesTest {
     }
 
     /** Puts any value in the place of $, and one of a few in the place of @. */
-    private String filled(String text) {
-        return Pattern.compile("[$@]")
-                .matcher(text)
-                .replaceAll(sign ->
-                        pick(sign.group().equals("$") ? VALUES : List.of("'a'", "'A'", "''", "'a#'", "'07'", "7")));
+    private String filled(String text, Map<String, String> replaced) {
+        return Pattern.compile("[$@]").matcher(text).replaceAll(sign -> {
+            String value = pick(
+                    sign.group().equals("$") ? VALUES : List.of("'a'", "'A'", "''", "'a#'", "'07'", "7", "70", "'70'"));
+            return replaced.getOrDefault(value, value);
+        });
     }
 
     private String pick(List<String> choices) {

@@ -32,7 +32,7 @@ class RareAttributesTest {
                 .mapToObj(id -> "(" + id + ", 9)")
                 .collect(Collectors.joining(", ", "INSERT INTO orders VALUES ", "")));
         String id = session.rows("SELECT /*+ SEGMENTS(1) */ id FROM orders").get(2_999);
-        session.run("UPDATE orders SET refund = 4, totals = {'net': 1} WHERE id = " + id);
+        session.run("UPDATE orders SET refund = 4, amounts = {'net': 1} WHERE id = " + id);
         assertThat(session.database().columns("orders")).containsExactly("id", "total");
         return id;
     }
@@ -47,11 +47,11 @@ class RareAttributesTest {
                     "4",
                     "SELECT COUNT(*) FROM orders WHERE refund IS NULL",
                     "2999",
-                    "SELECT COUNT(*) FROM orders WHERE refund > 5 AND totals.net > 0",
+                    "SELECT COUNT(*) FROM orders WHERE refund > 5 AND amounts.net > 0",
                     "0",
-                    "SELECT totals.gross FROM orders WHERE id = " + id,
+                    "SELECT amounts.gross FROM orders WHERE id = " + id,
                     "MISSING",
-                    "SELECT SUM(o.totals.net) FROM (SELECT DISTINCT * FROM orders) o",
+                    "SELECT SUM(o.amounts.net) FROM (SELECT DISTINCT * FROM orders) o",
                     "1",
                     "WITH o AS (SELECT * FROM (SELECT * FROM orders) p) SELECT MAX(refund) FROM o",
                     "4",
@@ -65,7 +65,7 @@ class RareAttributesTest {
             assertThat(session.run("UPDATE orders SET total = total - refund WHERE id = " + id)
                             .warnings())
                     .isEmpty();
-            assertThat(session.run("DELETE FROM orders WHERE totals IS NULL").count())
+            assertThat(session.run("DELETE FROM orders WHERE amounts IS NULL").count())
                     .contains(2_999L);
             assertThat(session.rows("SELECT total FROM orders")).containsExactly("5");
         }
@@ -114,11 +114,11 @@ class RareAttributesTest {
         try (Session session = new Session(false)) {
             String id = fill(session);
             session.run("CREATE TABLE archive (id NUMBER PARTITION KEY)");
-            session.run("UPDATE orders SET totals = {'net': 1}");
-            session.run("UPDATE orders SET totals.tax = 2 WHERE id = " + id);
+            session.run("UPDATE orders SET amounts = {'net': 1}");
+            session.run("UPDATE orders SET amounts.tax = 2 WHERE id = " + id);
             for (String copy : List.of(
-                    "INSERT INTO archive SELECT id, totals.* FROM orders",
-                    "CREATE TABLE flat AS SELECT id, totals.* FROM orders",
+                    "INSERT INTO archive SELECT id, amounts.* FROM orders",
+                    "CREATE TABLE flat AS SELECT id, amounts.* FROM orders",
                     "INSERT INTO archive (id, a, b) SELECT * FROM orders")) {
                 assertThatThrownBy(() -> session.run(copy), copy).hasMessageContaining("the copy is incomplete");
             }

@@ -97,9 +97,14 @@ record MetamorphicTable(
                         .orElse("");
         String attribute = chance.oneOf(ATTRIBUTES);
         return switch (chance.below(3)) {
-            case 0 -> "UPDATE " + name + " SET " + attribute + " = " + Literals.of(value(attribute, values)) + key;
+            case 0 -> "UPDATE " + name + " SET " + attribute + " = " + typed(value(attribute, values)) + key;
             case 1 -> "UPDATE " + name + " REMOVE " + attribute + key;
             default -> "DELETE FROM " + name + key;
         };
+    }
+
+    /** Text needs a cast to replace a value of another type. */
+    private static String typed(Object value) {
+        return value instanceof String ? "CAST(" + Literals.of(value) + " AS VARCHAR)" : Literals.of(value);
     }
 }

@@ -127,12 +127,14 @@ class MetamorphicTest {
         return complaint.map(wrong -> wrong + "\n" + answer.plan().orElse("")).orElse("");
     }
 
-    /** An index that cannot give every row is refused, not taken; and Amazon's dialect refuses values that are no keys of it. */
+    /** An index that cannot give every row is refused, not taken; and Amazon's dialect refuses values that are no keys of it. SQL refuses text beside a declared number. */
     private static boolean mayBeRefused(SQLException error, MetamorphicQuery query, String hint) {
         String message = String.valueOf(error.getMessage());
         boolean noKeys =
                 query.dialect() == Dialect.PARTIQL && message.startsWith("Key attribute's data type should match");
-        return hint.startsWith("INDEX(") && (message.contains("cannot serve this statement") || noKeys);
+        boolean isNoNumber =
+                query.dialect() == Dialect.SQL && message.matches("(?s)\\w+ is a number, and '.*' is none; .*");
+        return isNoNumber || (hint.startsWith("INDEX(") && (message.contains("cannot serve this statement") || noKeys));
     }
 
     private static void note(String plan) {

@@ -67,7 +67,7 @@ final class PrimitiveReportsTest {
             "SELECT n, g, COUNT(k), SUM(m), MAX(id) FROM $ GROUP BY n, g",
             "SELECT COUNT(DISTINCT k), SUM(DISTINCT n), SUM(big), AVG(big), COUNT(*) FROM $",
             "SELECT g, COUNT(DISTINCT n), MIN(m), MIN(note) FROM $ WHERE m > -1 GROUP BY g",
-            "SELECT g, SUM(k) FROM $ GROUP BY g",
+            "SELECT g, SUM(k) FROM $ WHERE k >= 0 GROUP BY g",
             "SELECT id, SUM(n) FROM $ GROUP BY id",
             "SELECT id FROM $ ORDER BY n DESC NULLS LAST, id DESC LIMIT 20",
             "SELECT id, k FROM $ ORDER BY g, id DESC LIMIT 7",

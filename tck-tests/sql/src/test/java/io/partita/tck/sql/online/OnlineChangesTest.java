@@ -106,16 +106,16 @@ class OnlineChangesTest {
         owner.run(OPEN);
         owner.script(
                 "CREATE VIEW mails AS SELECT id, mail FROM orders\nCREATE TABLE letters (id INT PRIMARY KEY, mail TEXT REFERENCES orders (mail))");
-        assertThat(change("ALTER TABLE orders RENAME mail TO email", () -> {
+        assertThat(change("ALTER TABLE orders RENAME mail TO contact", () -> {
                     other.run("UPDATE orders SET mail = 'new' WHERE id = 1");
-                    assertThatThrownBy(() -> other.run("UPDATE orders SET \"email\" = 'early' WHERE id = 2"))
-                            .hasMessageContaining("the name email");
+                    assertThatThrownBy(() -> other.run("UPDATE orders SET \"contact\" = 'early' WHERE id = 2"))
+                            .hasMessageContaining("the name contact");
                 }))
                 .containsOnly("checking orders", "measuring orders");
         assertThat(other.run("SELECT id FROM mails WHERE mail IN ('new', 'm2') ORDER BY id"))
                 .containsExactly("1", "2");
-        assertThat(other.items("SELECT id FROM orders WHERE email = 'm9'")).isEqualTo(1);
-        assertThat(state(() -> other.run("UPDATE orders SET email = 'm3' WHERE id = 4")))
+        assertThat(other.items("SELECT id FROM orders WHERE contact = 'm9'")).isEqualTo(1);
+        assertThat(state(() -> other.run("UPDATE orders SET contact = 'm3' WHERE id = 4")))
                 .isEqualTo("23505");
         other.run("INSERT INTO letters VALUES (1, 'm3')");
         assertThat(state(() -> other.run("DELETE FROM orders WHERE id = 3"))).isEqualTo("23503");

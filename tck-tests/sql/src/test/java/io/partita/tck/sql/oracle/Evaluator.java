@@ -49,8 +49,11 @@ final class Evaluator {
         } else if (expression instanceof Expression.FunctionCall call) {
             return functions.call(call.name().text().toLowerCase(Locale.ROOT), values(call.arguments(), row));
         } else if (expression instanceof Expression.Arithmetic arithmetic) {
-            return Numbers.arithmetic(
-                    arithmetic.operator(), value(arithmetic.left(), row), value(arithmetic.right(), row));
+            Object left = value(arithmetic.left(), row);
+            Object right = value(arithmetic.right(), row);
+            return dialect == Dialect.SQL && arithmetic.operator() != Expression.ArithmeticOperator.CONCATENATE
+                    ? Numbers.arithmetic(arithmetic.operator(), Readings.number(left), Readings.number(right))
+                    : Numbers.arithmetic(arithmetic.operator(), left, right);
         } else if (expression instanceof Expression.Signed signed) {
             Object operand = value(signed.operand(), row);
             return signed.negative() ? Numbers.negated(operand) : operand;
@@ -120,24 +123,26 @@ final class Evaluator {
         } else if (expression instanceof Expression.Comparison comparison) {
             return compare(comparison, row);
         } else if (expression instanceof Expression.Between between) {
-            Object value = value(between.operand(), row);
-            Object low = beside(value, between.low(), row);
-            Object high = beside(value, between.high(), row);
-            Object within = between(value, low, high);
+            Object within = between(between.operand(), between.low(), between.high(), row);
             return negatedIf(
                     between.negated(),
-                    between.symmetric() ? logic.or(List.of(within, between(value, high, low))) : within);
+                    between.symmetric()
+                            ? logic.or(List.of(within, between(between.operand(), between.high(), between.low(), row)))
+                            : within);
         } else if (expression instanceof Expression.InList in) {
             return negatedIf(in.negated(), in(in, row));
         } else if (expression instanceof Expression.InCollection in) {
+            if (in.collection() instanceof Expression.ListLiteral list) {
+                return truth(new Expression.InList(in.operand(), list.elements(), in.negated(), in.position()), row);
+            }
             return negatedIf(in.negated(), logic.in(value(in.operand(), row), elements(value(in.collection(), row))));
         } else if (expression instanceof Expression.Like like) {
             Object escape =
                     like.escape().map(character -> value(character, row)).orElse("");
+            Object text = Readings.searched(value(like.operand(), row));
             Object matches = like.ignoringCase()
-                    ? functions.like(
-                            small(value(like.operand(), row)), small(value(like.pattern(), row)), small(escape))
-                    : functions.like(value(like.operand(), row), value(like.pattern(), row), escape);
+                    ? functions.like(small(text), small(value(like.pattern(), row)), small(escape))
+                    : functions.like(text, value(like.pattern(), row), escape);
             return negatedIf(like.negated(), matches);
         } else if (expression instanceof Expression.Is is) {
             return negatedIf(is.negated(), is(is, row));
@@ -168,9 +173,53 @@ final class Evaluator {
         return value instanceof String text ? text.toLowerCase(Locale.ROOT) : value;
     }
 
-    private Object between(Object value, Object low, Object high) {
+    private Object between(Expression value, Expression low, Expression high, Row row) {
+        Sides toLow = sides(value, low, row);
+        Sides toHigh = sides(value, high, row);
         return logic.and(List.of(
-                logic.ordered(value, low, order -> order >= 0), logic.ordered(value, high, order -> order <= 0)));
+                logic.ordered(toLow.left(), toLow.right(), order -> order >= 0),
+                logic.ordered(toHigh.left(), toHigh.right(), order -> order <= 0)));
+    }
+
+    private record Sides(Object left, Object right) {}
+
+    /** Two values as they are compared. In SQL, a stored value takes the type of a constant or a known column that is a number or a boolean. */
+    private Sides sides(Expression one, Expression other, Row row) {
+        Object right = beside(value(one, row), other, row);
+        Object left = beside(right, one, row);
+        if (dialect != Dialect.SQL
+                || Logic.isAbsent(left)
+                || Logic.isAbsent(right)
+                || (isConstant(one) && isConstant(other))) {
+            return new Sides(left, right);
+        } else if (isConstant(other) || (!isConstant(one) && isKnownNumber(other, row))) {
+            return new Sides(Readings.like(right, left), right);
+        } else if (isConstant(one) || isKnownNumber(one, row)) {
+            return new Sides(left, Readings.like(left, right));
+        }
+        boolean areAlike = left.getClass() == right.getClass();
+        return areAlike ? new Sides(left, right) : new Sides(Readings.text(left), Readings.text(right));
+    }
+
+    private static boolean isConstant(Expression expression) {
+        return expression instanceof Expression.Parameter
+                || expression instanceof Expression.StringLiteral
+                || expression instanceof Expression.NumberLiteral
+                || expression instanceof Expression.BooleanLiteral
+                || expression instanceof Expression.BinaryLiteral
+                || expression instanceof Expression.MapLiteral
+                || expression instanceof Expression.ListLiteral
+                || expression instanceof Expression.SetLiteral
+                || (expression instanceof Expression.Signed signed && isConstant(signed.operand()));
+    }
+
+    private boolean isKnownNumber(Expression expression, Row row) {
+        return isKnown(expression, row) && value(expression, row) instanceof BigDecimal;
+    }
+
+    private static boolean isKnown(Expression expression, Row row) {
+        return expression instanceof Expression.PathExpression path
+                && row.columns().contains(path.root().text());
     }
 
     private Object in(Expression.InList in, Row row) {
@@ -179,7 +228,14 @@ final class Evaluator {
                     .map(candidate -> equalRows(operand, (Expression.RowValue) candidate, row))
                     .toList());
         }
-        return logic.in(value(in.operand(), row), candidates(in, row));
+        if (in.candidates().size() == 1 && in.candidates().get(0) instanceof Expression.Parameter parameter) {
+            Object sought = value(in.operand(), row);
+            return logic.in(sought, elements(beside(sought, parameter, row)));
+        }
+        return logic.or(in.candidates().stream()
+                .map(each -> sides(in.operand(), each, row))
+                .map(sides -> logic.equal(sides.left(), sides.right()))
+                .toList());
     }
 
     private Object equalRows(Expression.RowValue left, Expression.RowValue right, Row row) {
@@ -195,8 +251,9 @@ final class Evaluator {
         if (comparison.left() instanceof Expression.RowValue left) {
             return compareRows(comparison, left, (Expression.RowValue) comparison.right(), row);
         }
-        Object right = beside(value(comparison.left(), row), comparison.right(), row);
-        Object left = beside(right, comparison.left(), row);
+        Sides sides = sides(comparison.left(), comparison.right(), row);
+        Object left = sides.left();
+        Object right = sides.right();
         return switch (comparison.operator()) {
             case EQUAL -> logic.equal(left, right);
             case NOT_EQUAL -> logic.not(logic.equal(left, right));
@@ -228,16 +285,6 @@ final class Evaluator {
             case LESS, GREATER -> logic.or(before);
             case LESS_OR_EQUAL, GREATER_OR_EQUAL -> logic.or(List.of(logic.or(before), same));
         };
-    }
-
-    /** A parameter that stands alone and is a list or set means its elements. */
-    private List<Object> candidates(Expression.InList in, Row row) {
-        Object sought = value(in.operand(), row);
-        List<Object> candidates =
-                in.candidates().stream().map(each -> beside(sought, each, row)).toList();
-        return in.candidates().size() == 1 && in.candidates().get(0) instanceof Expression.Parameter
-                ? elements(candidates.get(0))
-                : candidates;
     }
 
     private static List<Object> elements(Object collection) {

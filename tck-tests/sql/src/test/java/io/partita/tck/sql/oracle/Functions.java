@@ -150,7 +150,7 @@ final class Functions {
     }
 
     private static Object ofText(Object value, UnaryOperator<String> function) {
-        return value instanceof String text ? function.apply(text) : absence(value);
+        return Readings.text(value) instanceof String text ? function.apply(text) : absence(value);
     }
 
     private static BigDecimal characters(String text) {

@@ -60,6 +60,10 @@ final class EncodedFilter {
             operand = begins.path();
         } else if (condition instanceof Condition.Contains contains) {
             operand = contains.path();
+        } else if (condition instanceof Condition.HasType typed) {
+            operand = typed.path();
+        } else if (condition instanceof Condition.Exists exists) {
+            operand = exists.path();
         }
         return operand instanceof Path path ? path : null;
     }
@@ -94,6 +98,10 @@ final class EncodedFilter {
                                     : ColumnTest::all);
         } else if (condition instanceof Condition.Comparison comparison) {
             return tests.compare(path, comparison.comparator(), value(comparison.right()));
+        } else if (condition instanceof Condition.Exists) {
+            return tests.hasType(path, type -> true);
+        } else if (condition instanceof Condition.HasType typed) {
+            return tests.hasType(path, typed.attributeType()::equals);
         } else if (condition instanceof Condition.BeginsWith begins) {
             return value(begins.prefix()) instanceof AttributeValue.StringValue prefix
                     ? tests.hasParts(path, List.of(prefix.value(), ""))

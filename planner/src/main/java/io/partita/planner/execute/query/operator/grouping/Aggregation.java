@@ -15,10 +15,10 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
-import io.partita.planner.model.type.SqlType;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ public final class Aggregation {
                 && call.operands().size() > 1
                 && !call.operands().get(1).isConstant();
         Comparator<AttributeValue> plain = call.function().extremeOrder();
-        this.extremeOrder = plain == null ? null : warning(plain);
+        this.extremeOrder = plain == null ? null : ofOneType(plain);
         requireType();
     }
 
@@ -181,15 +181,15 @@ public final class Aggregation {
         };
     }
 
-    /** Returns the order of MIN or MAX, which warns when it compares different types; null for other functions. */
+    /** Returns the order of MIN or MAX, which fails when it compares different types; null for other functions. */
     public @Nullable Comparator<AttributeValue> extremeOrder() {
         return extremeOrder;
     }
 
-    private Comparator<AttributeValue> warning(Comparator<AttributeValue> plain) {
+    private Comparator<AttributeValue> ofOneType(Comparator<AttributeValue> plain) {
         return (left, right) -> {
             if (left.getClass() != right.getClass()) {
-                arguments.reportMixedTypes(call.operands().get(0));
+                throw StoredValue.unordered(call.operands().get(0), left, right);
             }
             return plain.compare(left, right);
         };
@@ -272,20 +272,17 @@ public final class Aggregation {
         if (value == null || value == NullValue.NULL) {
             return countsNulls ? NullValue.NULL : null;
         }
-        if (!isTaken(row, operand, value)) {
-            return null;
-        }
+        requireType(operand, value);
         return hasOwnSeparators ? AttributeValue.of(List.of(AttributeValue.of(separator(row)), value)) : value;
     }
 
-    private boolean isTaken(Row row, Scalar of, AttributeValue value) {
+    private void requireType(Scalar of, AttributeValue value) {
         if (usualType == null
                 || (usualType == AttributeType.N && value instanceof NumberValue)
                 || types.contains(value.type())) {
-            return true;
+            return;
         }
-        arguments.reportType(row, call, of, value, SqlType.of(types.get(0)).sqlName());
-        return false;
+        throw StoredValue.unfit(of, value, types.get(0));
     }
 
     /** The values of several operands, of which none may be absent. */
@@ -293,9 +290,10 @@ public final class Aggregation {
         List<AttributeValue> values = new ArrayList<>();
         for (Scalar each : call.operands()) {
             AttributeValue value = each.evaluate(row, arguments);
-            if (value == null || value == NullValue.NULL || !isTaken(row, each, value)) {
+            if (value == null || value == NullValue.NULL) {
                 return null;
             }
+            requireType(each, value);
             values.add(value);
         }
         return AttributeValue.of(values);

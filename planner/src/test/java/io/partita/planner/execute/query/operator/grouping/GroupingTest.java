@@ -73,8 +73,8 @@ class GroupingTest {
     }
 
     @Test
-    void ignoresNullMissingAndWhatAFunctionDoesNotTake() {
-        RowNode input = rows(row(1), row((Object) null), row(MISSING), row("text"), row(2), row(2), row(true));
+    void ignoresNullAndMissing() {
+        RowNode input = rows(row(1, true), row(null, null), row(MISSING, MISSING), row(2, false), row(2, true));
         assertThat(whole(
                         input,
                         call(AggregateFunction.COUNT),
@@ -83,32 +83,48 @@ class GroupingTest {
                         call(AggregateFunction.AVG, column(0)),
                         call(AggregateFunction.MIN, column(0)),
                         call(AggregateFunction.MAX, column(0)),
-                        call(AggregateFunction.EVERY, column(0)),
-                        call(AggregateFunction.SOME, column(0)),
+                        call(AggregateFunction.EVERY, column(1)),
+                        call(AggregateFunction.SOME, column(1)),
                         call(AggregateFunction.ANY_VALUE, column(0)),
                         call(AggregateFunction.LISTAGG, column(0), Scalars.constant("-")),
                         call(AggregateFunction.ARRAY_AGG, column(0))))
                 .isEqualTo(values(row(
-                        7,
                         5,
+                        3,
                         5,
                         new BigDecimal("1.6666666666666666666666666666666666667"),
-                        "text",
-                        true,
-                        true,
+                        1,
+                        2,
+                        false,
                         true,
                         1,
-                        "1-text-2-2",
-                        Arrays.asList(1, null, null, "text", 2, 2, true))));
+                        "1-2-2",
+                        Arrays.asList(1, null, null, 2, 2))));
+    }
+
+    @Test
+    void refusesWhatAFunctionDoesNotTake() {
+        for (AggregateFunction function : List.of(
+                AggregateFunction.SUM,
+                AggregateFunction.AVG,
+                AggregateFunction.VAR_POP,
+                AggregateFunction.MIN,
+                AggregateFunction.MAX,
+                AggregateFunction.EVERY)) {
+            assertThat(refused(rows(row(1), row("text")), call(function, column(0)))
+                            .code())
+                    .as(function.name())
+                    .isEqualTo(QueryErrorCode.TYPE_MISMATCH);
+        }
     }
 
     @Test
     void countsEachDistinctValueOnce() {
-        RowNode input = rows(row(1), row("a"), row(1), row((Object) null), row(2), row("a"));
+        RowNode input = rows(row(1, 1), row("a", 2), row(1, 1), row(null, null), row(2, 2), row("a", 1));
         assertThat(whole(
                         input,
                         distinct(AggregateFunction.COUNT, column(0)),
-                        distinct(AggregateFunction.SUM, column(0)),
+                        distinct(AggregateFunction.SUM, column(1)),
                         distinct(AggregateFunction.ARRAY_AGG, column(0))))
                 .isEqualTo(values(row(3, 3, Arrays.asList(1, "a", null, 2))));
     }
@@ -163,7 +179,7 @@ class GroupingTest {
 
     @Test
     void knowsVariances() {
-        RowNode input = rows(row(2), row(4), row(4), row(4), row(5), row(5), row(7), row(9), row("x"));
+        RowNode input = rows(row(2), row(4), row(4), row(4), row(5), row(5), row(7), row(9), row(MISSING));
         assertThat(whole(
                         input,
                         call(AggregateFunction.VAR_POP, column(0)),
@@ -204,7 +220,12 @@ class GroupingTest {
                     List.of(
                             call(AggregateFunction.COUNT),
                             distinct(AggregateFunction.COUNT, column(1)),
-                            call(AggregateFunction.SUM, column(1))));
+                            new AggregateCall(
+                                    AggregateFunction.SUM,
+                                    List.of(column(1)),
+                                    false,
+                                    Scalars.call(ScalarFunctions.HAS_TYPE, column(1), Scalars.constant("N")),
+                                    List.of())));
             Map<@Nullable Object, List<@Nullable Object>> groups = new LinkedHashMap<>();
             for (List<@Nullable Object> row : input) {
                 Object key = row.get(0) == MISSING ? null : row.get(0);

@@ -47,7 +47,7 @@ class PartialGroupingTest {
     private void fill(long seed, int items) {
         Random random = new Random(seed);
         for (int i = 0; i < items; i++) {
-            Object x = random.nextInt(6) == 0 ? "text" : (Object) random.nextInt(1000);
+            Object x = random.nextInt(6) == 0 ? AttributeValue.nullValue() : (Object) random.nextInt(1000);
             Item item = random.nextInt(8) == 0
                     ? Bench.item("p", "p" + i, "s", i, "x", x)
                     : Bench.item("p", "p" + i, "s", i, "g", "g" + random.nextInt(7), "x", x);

@@ -1,0 +1,144 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.error.UnfitValue;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a value of a document table, which an application may have stored with any type, to the type that its place needs. */
+public enum StoredValue implements ScalarFunction {
+    /** A number, or NULL. */
+    NUMBER(AttributeType.N, false),
+    /** A boolean, or NULL. */
+    BOOLEAN(AttributeType.BOOL, false),
+    /** Numbers and booleans become their text, and other values stay. So 1 equals '1', and different texts stay different. */
+    TEXT(AttributeType.S, false),
+    /** The same, and documents become JSON. A pattern is matched with it. */
+    SEARCHED(AttributeType.S, false),
+    /** A number. Any other known value fails the statement. */
+    REQUIRED_NUMBER(AttributeType.N, true),
+    REQUIRED_BOOLEAN(AttributeType.BOOL, true);
+
+    private final AttributeType type;
+    private final boolean isRequired;
+
+    StoredValue(AttributeType type, boolean isRequired) {
+        this.type = type;
+        this.isRequired = isRequired;
+    }
+
+    public Scalar of(Scalar operand) {
+        return new Scalar.Call(this, List.of(operand));
+    }
+
+    /** Removes the conversion to text from a scalar, if it has one. */
+    public static Scalar stripText(Scalar scalar) {
+        return scalar instanceof Scalar.Call call
+                        && call.function() instanceof StoredValue reading
+                        && reading.type == AttributeType.S
+                ? call.operands().get(0)
+                : scalar;
+    }
+
+    /** Whether it leaves every number as it is. */
+    public boolean keepsNumbers() {
+        return type == AttributeType.N;
+    }
+
+    /** The value with another of the types text, number and boolean, or null if it has no such reading. */
+    static @Nullable AttributeValue read(AttributeValue value, AttributeType wanted) {
+        if (value.type() == wanted) {
+            return value;
+        } else if (value instanceof StringValue text) {
+            return TextReadings.as(wanted, text.value());
+        } else if (value instanceof NumberValue number) {
+            return wanted == AttributeType.S
+                    ? AttributeValue.of(number.text())
+                    : Truth.of(number.value().signum() != 0);
+        } else if (value instanceof BooleanValue truth) {
+            return wanted == AttributeType.S
+                    ? AttributeValue.of(String.valueOf(truth.value()))
+                    : AttributeValue.of(truth.value() ? 1 : 0);
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        if (!Truth.isKnown(value)) {
+            return value;
+        }
+        AttributeValue converted = read(value, type);
+        if (converted == null && isRequired) {
+            throw unfit(operands.get(0), value, type);
+        }
+        if (converted != null || this == TEXT) {
+            return converted == null ? value : converted;
+        }
+        return this == SEARCHED && value.type() != AttributeType.B
+                ? Conversions.convert(value, SqlType.STRING, arguments)
+                : Truth.UNKNOWN;
+    }
+
+    /** The error of a value that a result depends on, and that cannot be converted. */
+    public static QueryException unfit(Scalar source, AttributeValue value, AttributeType wanted) {
+        String expected = "a " + wanted.words();
+        String name = Objects.requireNonNullElse(SourceName.of(source), "an expression");
+        if (source.isConstant()) {
+            return new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    name + " is " + expected + ", and " + KeyPart.describe(value) + " is none; correct the value");
+        }
+        return QueryException.of(
+                QueryErrorCode.TYPE_MISMATCH,
+                name + " has the " + value.type().words() + " " + KeyPart.describe(value) + ", which is not " + expected
+                        + "; correct it, or pass over such values with TRY_CAST(" + written(source) + " AS "
+                        + SqlType.of(wanted).sqlName() + ")",
+                new UnfitValue(name, value));
+    }
+
+    /** The error of MIN or MAX for two values that differ in type. */
+    public static QueryException unordered(Scalar source, AttributeValue one, AttributeValue other) {
+        String name = Objects.requireNonNullElse(SourceName.of(source), "an expression");
+        return new QueryException(
+                QueryErrorCode.TYPE_MISMATCH,
+                name + " has values of several types, such as " + KeyPart.describe(one) + " and "
+                        + KeyPart.describe(other) + "; say how to compare them, as in TRY_CAST(" + written(source)
+                        + " AS NUMBER)");
+    }
+
+    private static String written(Scalar source) {
+        String name = SourceName.of(source);
+        return name == null || name.contains(" ") ? "…" : name;
+    }
+
+    @Override
+    public boolean canFail() {
+        return isRequired;
+    }
+
+    @Override
+    public boolean isStrict(int place) {
+        return place == 0;
+    }
+
+    @Override
+    public String symbol() {
+        return name();
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+}
