@@ -179,7 +179,7 @@ public final class TableCopy {
                         + " does not fit the key of the index " + index.name()
                         + ", so the copy adds that index after the items");
                 lateIndexes.add(alter + " ADD "
-                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, "")
+                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, true, "")
                                 .index(index));
                 target.execute(alter + " DROP INDEX " + Quoting.identifier(index.name(), true));
                 indexes.remove(index);

@@ -62,6 +62,7 @@ final class DumpedTable {
                 expiry,
                 readable("point-in-time recovery", () -> catalog.historyDays(source.name()), 0),
                 new RuleSpellings(catalog, SessionOptions.Dialect.SQL).of(source),
+                catalog.capabilities().hasGate(),
                 sequences.identityOptions(table));
     }
 

@@ -94,9 +94,10 @@ public final class DefinitionText {
             TimeToLive timeToLive,
             int recoveryDays,
             RuleSpelling spelling,
+            boolean hasGate,
             String identityOptions) {
         return new DefinitionText(
-                table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, spelling, true, identityOptions);
+                table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, spelling, hasGate, identityOptions);
     }
 
     private boolean isForDump() {

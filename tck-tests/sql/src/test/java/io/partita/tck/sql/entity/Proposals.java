@@ -29,7 +29,7 @@ final class Proposals {
         client.run(statement);
         StringBuilder all = new StringBuilder();
         for (SQLWarning each = client.statement().getWarnings(); each != null; each = each.getNextWarning()) {
-            if (!Set.of("01P01", "01P03", "01P13").contains(each.getSQLState())) {
+            if (!Set.of("01P01", "01P03").contains(each.getSQLState())) {
                 all.append(each.getSQLState())
                         .append(' ')
                         .append(each.getMessage())

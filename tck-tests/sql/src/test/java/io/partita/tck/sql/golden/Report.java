@@ -47,7 +47,7 @@ final class Report {
         answer.count().ifPresent(count -> sections.put(COUNT, List.of(count.toString())));
         // Whether a global index may lag, and whether the end of a stream is proved, depends on the store.
         List<String> warnings = answer.warnings().stream()
-                .filter(warning -> !warning.startsWith("01P13") && !warning.startsWith("01P42"))
+                .filter(warning -> !warning.startsWith("01P42"))
                 .toList();
         if (!warnings.isEmpty()) {
             sections.put(WARNING, lines(warnings));
