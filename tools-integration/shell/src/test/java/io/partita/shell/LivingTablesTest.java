@@ -2,6 +2,11 @@ package io.partita.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.engine.remote.doctored.Answer;
 import java.nio.file.Files;
@@ -59,7 +64,13 @@ class LivingTablesTest {
                     amazon.url(),
                     "CREATE TABLE app (pk STRING PARTITION KEY); INSERT INTO app VALUE {'pk': 'a', 'g': 'x'};"
                             + " INSERT INTO app VALUE {'pk': 'b', 'g': " + value
-                            + "}; CREATE INDEX by_g ON app (g STRING PARTITION KEY)");
+                            + "}");
+            // SQL refuses such an index, but an SDK can add it.
+            KeySchema key = new KeySchema(new KeySchema.KeyAttribute("g", AttributeType.S), null);
+            amazon.store()
+                    .updateTable(new TableUpdate.AddIndex(
+                            "app",
+                            new IndexDefinition("by_g", IndexDefinition.Scope.GLOBAL, key, IndexProjection.ALL)));
             assertThat(run("copy", amazon.url(), target, "--table", "app")).contains("2 copied", "pk = 'b'");
             assertThat(run("diff", amazon.url(), target, "--table", "app")).contains("2 equal");
         }
