@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.entity.SolvedKey;
+import io.partita.planner.model.entity.StoredConditions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
@@ -161,7 +162,7 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
     static Set<String> fixed(List<Scalar> conjuncts) {
         Set<String> fixed = new HashSet<>();
         for (Scalar conjunct : conjuncts) {
-            if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality equality
+            if (KeyTerm.of(StoredConditions.asStored(conjunct)) instanceof KeyTerm.Equality equality
                     && KeyMatch.isOne(equality.values())
                     && !UntypedText.isMarked(equality.values().get(0))) {
                 fixed.add(equality.attribute());

@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.entity.TrustedRules;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
@@ -45,6 +46,8 @@ final class ScanAdvice {
         List<String> advice = new ArrayList<>();
         List<IndexDefinition> indexes = table.description().definition().indexes();
         if (request.index() == null) {
+            TrustedRules.advice(request.rules().trusted(), table.definition(), request.conjuncts(), known)
+                    .ifPresent(advice::add);
             addSparse(indexes, advice);
             addCreatable(advice);
             if (advice.isEmpty() && !request.rules().namedOnly()) {
