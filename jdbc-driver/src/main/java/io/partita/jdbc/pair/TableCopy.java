@@ -178,9 +178,9 @@ public final class TableCopy {
                 notes.accept("the item " + WriteKeys.ofRow(source.table(), Item.of(item))
                         + " does not fit the key of the index " + index.name()
                         + ", so the copy adds that index after the items");
-                lateIndexes.add(alter + " ADD "
-                        + DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, true, "")
-                                .index(index));
+                String clause = DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, true, "")
+                        .unvalidatedIndex(index);
+                lateIndexes.add(alter + " ADD " + clause);
                 target.execute(alter + " DROP INDEX " + Quoting.identifier(index.name(), true));
                 indexes.remove(index);
             }

@@ -19,10 +19,12 @@ record OrderedOption(boolean value, Position position) {
         if (given.size() > 1) {
             throw Refusal.twice("option", given.get(1).name());
         }
-        return given.stream().findFirst().map(option -> new OrderedOption(truth(option.value()), option.position()));
+        return given.stream().findFirst().map(option -> new OrderedOption(truth(option), option.position()));
     }
 
-    private static boolean truth(Expression value) {
+    /** The value of an option that is true or false. */
+    static boolean truth(Option option) {
+        Expression value = option.value();
         if (value instanceof Expression.BooleanLiteral flag) {
             return flag.value();
         }
@@ -30,7 +32,9 @@ record OrderedOption(boolean value, Position position) {
         return switch (word == null ? "" : word.text().toLowerCase(Locale.ROOT)) {
             case "true", "on" -> true;
             case "false", "off" -> false;
-            default -> throw Refusal.invalid("ordered is true or false", value.position());
+            default ->
+                throw Refusal.invalid(
+                        option.name().text().toLowerCase(Locale.ROOT) + " is true or false", value.position());
         };
     }
 }

@@ -27,10 +27,12 @@ import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.UserType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that change one table: ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX. */
@@ -324,7 +326,11 @@ final class TableAlteration {
             idleIndexes.add(index, isUnique);
             return;
         }
-        List<Statement.Option> options = StorageOptions.without(index.options(), sketch.binding);
+        Map<Boolean, List<Statement.Option>> byValidate =
+                StorageOptions.without(index.options(), sketch.binding).stream()
+                        .collect(Collectors.partitioningBy(
+                                option -> option.name().text().equalsIgnoreCase("validate")));
+        List<Statement.Option> options = byValidate.get(false);
         if (isUnique && options.isEmpty() && sketch.isSqlTable() && sketch.hasDocuments(indexes.parts(index))) {
             constraints.addUnique(
                     index.name()
@@ -334,6 +340,9 @@ final class TableAlteration {
             return;
         }
         String name = indexes.add(index);
+        if (!byValidate.get(true).stream().allMatch(OrderedOption::truth)) {
+            sketch.unvalidatedIndexes.add(TableKeys.indexName(name));
+        }
         if (isUnique) {
             constraints.addUnique(name, index);
         }

@@ -74,6 +74,9 @@ final class TableSketch {
     final Map<String, List<String>> idleIndexes = new HashMap<>();
     final Map<String, CapacityPlan> indexCapacity = new HashMap<>();
 
+    /** The new indexes with {@code validate = false}. */
+    final Set<String> unvalidatedIndexes = new HashSet<>();
+
     /** The constraints that existing rows must keep, and those whose guards are built again. */
     final Set<String> checked = new HashSet<>();
 
@@ -403,7 +406,10 @@ final class TableSketch {
     }
 
     /** The plan of the table, with what precedes and follows it. */
-    Plan.Defining around(Plan.Defining plan) {
+    Plan.Defining around(Plan.Defining own) {
+        Plan.Defining plan = own instanceof Plan.ChangingTable change && !unvalidatedIndexes.isEmpty()
+                ? change.withRows(change.rows().withUnvalidated(Set.copyOf(unvalidatedIndexes)))
+                : own;
         return preceding.isEmpty() && following.isEmpty()
                 ? plan
                 : new Plan.InOrder(Stream.of(preceding, List.of(plan), following)

@@ -390,6 +390,17 @@ public final class DefinitionText {
 
     /** The clause that declares an index of a document table. */
     public String index(IndexDefinition index) {
+        return index(index, options(index));
+    }
+
+    /** The same for a global index that is added although some items do not fit its key. */
+    public String unvalidatedIndex(IndexDefinition index) {
+        List<String> options = new ArrayList<>(options(index));
+        options.add("validate = false");
+        return index(index, options);
+    }
+
+    private String index(IndexDefinition index, List<String> options) {
         List<String> columns = new ArrayList<>();
         for (KeyAttribute attribute : index.key().attributes()) {
             boolean isImplied =
@@ -403,7 +414,7 @@ public final class DefinitionText {
         }
         return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + spelt(index.name()) + " ("
                 + String.join(", ", columns) + ") PROJECTION " + projection(index.projection())
-                + (index.isGlobal() ? with(options(index)) : "");
+                + (index.isGlobal() ? with(options) : "");
     }
 
     private String projection(IndexProjection projection) {

@@ -417,6 +417,20 @@ public sealed interface Plan {
             indexCapacity = Map.copyOf(indexCapacity);
         }
 
+        public ChangingTable withRows(RowRewrite others) {
+            return new ChangingTable(
+                    before,
+                    after,
+                    keptColumns,
+                    others,
+                    followers,
+                    sequence,
+                    indexCapacity,
+                    switches,
+                    lost,
+                    isConcurrent);
+        }
+
         /** Whether the table is renamed, or a column is renamed, added, dropped or moved. */
         public boolean changesNames() {
             return !before.name().equals(after.name())

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param required the columns that become NOT NULL
  * @param checked the constraints that existing rows must keep
  * @param referenced the computed columns that foreign keys refer to, so that no value of them may change
+ * @param unvalidated the new indexes whose keys the rows need not fit
  */
 public record RowRewrite(
         Map<String, String> renamed,
@@ -38,7 +39,8 @@ public record RowRewrite(
         Set<String> removed,
         Set<String> required,
         Set<String> checked,
-        Set<String> referenced) {
+        Set<String> referenced,
+        Set<String> unvalidated) {
     public static final RowRewrite NONE =
             new RowRewrite(Map.of(), Map.of(), Map.of(), null, Set.of(), Set.of(), Set.of(), Set.of());
 
@@ -50,6 +52,24 @@ public record RowRewrite(
         required = Set.copyOf(required);
         checked = Set.copyOf(checked);
         referenced = Set.copyOf(referenced);
+        unvalidated = Set.copyOf(unvalidated);
+    }
+
+    /** A change whose new indexes all have to fit the rows. */
+    public RowRewrite(
+            Map<String, String> renamed,
+            Map<String, Scalar> computed,
+            Map<String, Scalar> filled,
+            @Nullable String numbered,
+            Set<String> removed,
+            Set<String> required,
+            Set<String> checked,
+            Set<String> referenced) {
+        this(renamed, computed, filled, numbered, removed, required, checked, referenced, Set.of());
+    }
+
+    public RowRewrite withUnvalidated(Set<String> indexes) {
+        return new RowRewrite(renamed, computed, filled, numbered, removed, required, checked, referenced, indexes);
     }
 
     /** The names that stand for other values after the change, or for none. */
@@ -70,7 +90,8 @@ public record RowRewrite(
                 removed,
                 required,
                 Stream.concat(checked.stream(), more.stream()).collect(Collectors.toSet()),
-                referenced);
+                referenced,
+                unvalidated);
     }
 
     /** Whether rows get new values in a column. */

@@ -46,8 +46,9 @@ final class IndexKeyCheck {
         this.table = before;
         for (IndexDefinition index : IndexWork.missing(after, before.definition())) {
             index.key().attributes().stream()
-                    .filter(attribute ->
-                            isUnchecked(attribute.name()) && !rewrite.altered().contains(attribute.name()))
+                    .filter(attribute -> isUnchecked(attribute.name())
+                            && !rewrite.unvalidated().contains(index.name())
+                            && !rewrite.altered().contains(attribute.name()))
                     .forEach(attribute -> keys.add(new NewKey(index, attribute)));
         }
     }

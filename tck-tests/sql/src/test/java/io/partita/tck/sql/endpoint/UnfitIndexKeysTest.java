@@ -90,6 +90,15 @@ final class UnfitIndexKeysTest extends DoctoredDatabase {
     }
 
     @Test
+    void anIndexWithoutValidationLeavesSuchItemsOut() throws SQLException {
+        Connection connection = items(true);
+        run(connection, "INSERT INTO items VALUE {'id': 1, 'code': ''}");
+        run(connection, "CREATE GLOBAL INDEX by_code ON items (code STRING) WITH (validate = false)");
+        assertThat(run(connection, "SELECT id FROM items.by_code")).isEmpty();
+        assertThat(run(connection, "SELECT id FROM items WHERE code = ''")).containsExactly("1");
+    }
+
+    @Test
     void thatSearchFollowsTheScanPolicy() throws SQLException {
         Connection connection = indexedByAnSdk(true);
         connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.SCAN_LIMIT_UNITS, "0");
