@@ -2,6 +2,7 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -87,15 +88,16 @@ public record TypedColumn(
         try {
             return conversion.evaluate(operands, row, arguments);
         } catch (QueryException unfit) {
-            if (!unfit.isOfValue()) {
+            if (!unfit.isOfValue() && unfit.code() != QueryErrorCode.TYPE_MISMATCH) {
                 throw unfit;
             }
             String item = IntStream.range(0, key.size())
                     .mapToObj(place -> key.get(place) + " = "
                             + ScalarText.of(operands.get(place + 1).evaluate(row, arguments)))
                     .collect(Collectors.joining(" AND "));
+            // Only the failure of a value spares a row that another condition excludes.
             throw QueryException.of(
-                    unfit.code(),
+                    unfit.isOfValue() ? unfit.code() : QueryErrorCode.INVALID_TEXT,
                     "in the item " + item + ", " + unfit.getMessage()
                             + "; correct the item, or give the column the type ANY in the view. CHECK VIEW " + view
                             + " lists all such items",

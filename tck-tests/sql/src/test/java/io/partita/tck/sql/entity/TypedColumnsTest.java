@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The columns of a proposed view have types, which hold for reads, for keys and for writes. */
 class TypedColumnsTest {
@@ -108,10 +109,11 @@ class TypedColumnsTest {
         }
     }
 
-    @Test
-    void aValueThatDoesNotFitFailsTheStatementAndNamesItsItem() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(strings = {"CAST('heavy' AS VARCHAR)", "{'heavy': 1}"})
+    void aValueThatDoesNotFitFailsTheStatementAndNamesItsItem(String value) throws SQLException {
         client.run(
-                "UPDATE depot SET kilos = CAST('heavy' AS VARCHAR) WHERE pk = 'VAN#v2' AND sk = 'STOP#2026-02-02T00:00:00.000Z'");
+                "UPDATE depot SET kilos = " + value + " WHERE pk = 'VAN#v2' AND sk = 'STOP#2026-02-02T00:00:00.000Z'");
         String before = client.dump();
         for (String statement : List.of(
                 "SELECT SUM(kilos) FROM stops",
@@ -127,7 +129,7 @@ class TypedColumnsTest {
                             "pk = 'VAN#v2' AND sk = 'STOP#2026-02-02T00:00:00.000Z'", "'heavy'", "CHECK VIEW");
         }
         assertThat(client.dump()).isEqualTo(before);
-        assertThat(run("SELECT SUM(kilos) FROM stops WHERE seen < '2026-02-02'"))
+        assertThat(run("SELECT SUM(kilos) FROM stops WHERE kilos > 0 AND seen < '2026-02-02'"))
                 .containsExactly("540");
         assertThat(EntityViewsTest.column(client.statement().executeQuery("CHECK VIEW depot_stop"), "rules"))
                 .containsExactly("kilos NUMBER");
