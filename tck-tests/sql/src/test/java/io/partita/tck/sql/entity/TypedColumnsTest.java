@@ -76,6 +76,7 @@ class TypedColumnsTest {
     SELECT COUNT(*) FROM stops WHERE van = 'v1' AND seen::text LIKE '2026-01-01_1%' | 10 | 20
     SELECT address_geo_zone FROM stops WHERE van = 'v1' ORDER BY seen DESC LIMIT 1 | 19 | 1
     SELECT address_geo_zone FROM stops WHERE van = 'v1' ORDER BY seen::timestamptz DESC LIMIT 1 | 19 | 1
+    SELECT address_geo_zone FROM stops WHERE van = 'v1' ORDER BY van, seen DESC LIMIT 1 | 19 | 1
     SELECT address_geo_zone FROM stops WHERE state = 'OPEN' ORDER BY seen DESC LIMIT 1 | 18 | 1
     SELECT COUNT(*) FROM stops WHERE state = 'DONE' AND seen >= '2026-01-01 12:00:00' AND seen < '2026-01-01 18:00:00' | 3 | 3
     SELECT COUNT(*) FROM stops WHERE van = 'v1' AND paid < '2026-01-01 00:00:00.003' | 3 | 20
@@ -233,6 +234,8 @@ class TypedColumnsTest {
     void anIndexAnswersOnlyByARuleWithRely() throws SQLException {
         assertThat(Proposals.of(client, "depot", "statement").get(0))
                 .contains("gsi1pk = 'S#' || state RELY", "gsi1sk = seen RELY");
+        assertThat(run("EXPLAIN DELETE /*+ INDEX(stops gsi1) */ FROM stops WHERE state = 'NEW'"))
+                .anyMatch(line -> line.contains("IndexQuery depot.gsi1"));
         client.run("UPDATE depot SET gsi1pk = 'S#OLD' WHERE pk = 'VAN#v2' AND sk = 'STOP#2026-02-01T00:00:00.000Z'");
         client.run("UPDATE depot SET gsi1pk = NULL WHERE pk = 'VAN#v2' AND sk = 'STOP#2026-02-02T00:00:00.000Z'");
         assertThat(Proposals.of(client, "depot", "notes"))
@@ -241,6 +244,8 @@ class TypedColumnsTest {
                 .contains("reads do not use the index key gsi1pk");
         client.run("DROP VIEW depot_stop");
         assertThat(Proposals.create(client, "depot")).doesNotContain("state RELY");
+        assertThat(run("EXPLAIN SELECT van FROM stops WHERE state = 'NEW'"))
+                .anyMatch(line -> line.contains("the word RELY after the rules for gsi1pk"));
         assertThat(run("SELECT COUNT(*) FROM stops WHERE state = 'NEW'")).containsExactly("2");
         assertThat(client.statement().executeUpdate("UPDATE depot_stop SET state = 'LATE' WHERE state = 'NEW'"))
                 .isEqualTo(2);
