@@ -35,7 +35,7 @@ public enum ConnectionProperty {
     UNKNOWN_NAMES(
             "unknownNames",
             "auto",
-            "auto|warn|error",
+            "auto|error",
             "What happens to a name that no column and no item has: auto refuses it where it would do damage or is likely a mistake,"
                     + " error always does."),
     SCAN_POLICY(

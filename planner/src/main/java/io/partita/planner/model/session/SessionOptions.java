@@ -115,7 +115,6 @@ public record SessionOptions(
     public enum UnknownNames {
         /** A write is refused where the name is likely a mistake; other statements run with a warning. */
         AUTO,
-        WARN,
         ERROR
     }
 

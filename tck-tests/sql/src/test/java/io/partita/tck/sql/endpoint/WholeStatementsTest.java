@@ -139,9 +139,11 @@ class WholeStatementsTest {
     }
 
     @Test
-    void onlyFalseWritesRowByRow() throws SQLException {
+    void unsafeValuesAreRefusedAndOnlyFalseWritesRowByRow() throws SQLException {
         assertThatThrownBy(() -> DriverManager.getConnection(amazon.url() + "&atomicStatements=auto"))
                 .hasMessageContainingAll("is gone", "IN_PARTS");
+        assertThatThrownBy(() -> DriverManager.getConnection(amazon.url() + "&unknownNames=warn"))
+                .hasMessageContainingAll("is gone", "ADD COLUMN");
         try (Client atomic = new Client(amazon.url() + "&atomicStatements=true");
                 Client rowByRow = new Client(amazon.url() + "&atomicStatements=false")) {
             assertThatThrownBy(() -> atomic.run("DELETE FROM prices")).hasFieldOrPropertyWithValue("SQLState", "54P04");
