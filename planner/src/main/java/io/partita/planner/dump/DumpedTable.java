@@ -2,6 +2,7 @@ package io.partita.planner.dump;
 
 import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -17,6 +18,7 @@ import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.error.Permitted;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.StoredLiteral;
 import io.partita.planner.model.session.SessionOptions;
@@ -41,6 +43,9 @@ final class DumpedTable {
     private final DumpedSequences sequences;
     private final List<String> notes = new ArrayList<>();
 
+    /** The foreign keys whose parents expire without regard to them. Only an older release has made such keys. */
+    private final List<TableConstraint> orphaning = new ArrayList<>();
+
     DumpedTable(SqlTable source, DumpedPart part, SqlCatalog catalog, DumpedSequences sequences) {
         this.part = part;
         this.table = part.renamed(source, catalog);
@@ -64,6 +69,15 @@ final class DumpedTable {
                 new RuleSpellings(catalog, SessionOptions.Dialect.SQL).of(source),
                 catalog.capabilities().hasGate(),
                 sequences.identityOptions(table));
+        for (TableConstraint.ForeignKey key : source.rules().all(TableConstraint.ForeignKey.class)) {
+            if (key.isEnforced()
+                    && !GatedTables.isStrict(definition)
+                    && Permitted.answer(() -> catalog.timeToLive(key.parent()).attribute())
+                            .findAny()
+                            .isPresent()) {
+                orphaning.add(key);
+            }
+        }
     }
 
     private <T> T readable(String setting, Supplier<T> reading, T otherwise) {
@@ -169,8 +183,9 @@ final class DumpedTable {
     List<String> constraints(boolean hasRows) {
         Stream<String> added = table.rules().constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique) && !isLeftOut(constraint))
-                .map(constraint -> "ALTER TABLE " + name + " ADD " + text.constraint(constraint)
-                        + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""));
+                .map(constraint -> "ALTER TABLE " + name + " ADD "
+                        + (orphaning.contains(constraint) ? RuleText.DOCUMENT_RULES_MARK : "")
+                        + text.constraint(constraint) + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""));
         return Stream.concat(added, constraintComments()).toList();
     }
 

@@ -161,6 +161,21 @@ class OlderDefinitionsTest {
     }
 
     @Test
+    void anOlderForeignKeyWhoseParentExpiresLoadsFromItsDump() throws Exception {
+        String key = "FOREIGN KEY (visit) REFERENCES visits";
+        String source = "jdbc:partita:file:" + folder.resolve("source");
+        String copy = "jdbc:partita:file:" + folder.resolve("copy");
+        run(
+                source,
+                "CREATE TABLE visits (id INT PRIMARY KEY, until BIGINT) WITH (ttl = 'until', constraints = 'sql'); CREATE TABLE clicks (id INT PRIMARY KEY, visit INT) WITH (constraints = 'sql')");
+        assertThat(answer(source, "ALTER TABLE clicks ADD " + key)).contains("would expire");
+        run(source, "ALTER TABLE clicks ADD /* document rules */ " + key);
+        succeed("dump", source, "-o", folder.resolve("dump.sql"));
+        succeed("sql", copy, "-f", folder.resolve("dump.sql"));
+        assertThat(answer(copy, "INSERT INTO clicks VALUES (1, 7)")).startsWith("23503");
+    }
+
+    @Test
     void theRefusalOfAnUndeclaredAttributeNamesItsCure() throws Exception {
         String url = directory(2);
         String cure = "ALTER TABLE fees SET (columns = 'open')";

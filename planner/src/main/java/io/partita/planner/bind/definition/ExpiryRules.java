@@ -4,6 +4,7 @@ import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.Permitted;
@@ -79,13 +80,18 @@ final class ExpiryRules {
     }
 
     private void refuseOrphans(String child, ForeignKey key, Position position) {
-        if (key.isEnforced() && !isStrict(child) && !isStrict(key.parent())) {
-            throw Refusal.invalid(
-                    "rows of \"" + key.parent() + "\" would expire without regard to the foreign key \"" + key.name()
-                            + "\", and leave their rows in \"" + child
-                            + "\" behind; replace the ttl by a scheduled DELETE, declare the foreign key NOT ENFORCED, or on Partita's engine set constraints = 'always'",
-                    position);
+        if (!key.isEnforced() || isStrict(child) || isStrict(key.parent())) {
+            return;
         }
+        String danger =
+                "rows of \"" + key.parent() + "\" would expire without regard to the foreign key \"" + key.name()
+                        + "\", and leave their rows in \"" + child
+                        + "\" behind; replace the ttl by a scheduled DELETE, declare the foreign key NOT ENFORCED, or on Partita's engine set constraints = 'always'";
+        // The dump of such tables has to load. It marks their definition as an older one.
+        if (!sketch.binding.text().contains(RuleText.DOCUMENT_RULES_MARK)) {
+            throw Refusal.invalid(danger, position);
+        }
+        warn(danger);
     }
 
     private boolean isStrict(String table) {
