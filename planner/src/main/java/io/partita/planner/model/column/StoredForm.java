@@ -104,6 +104,7 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
                 }
             }
         }
+
         return conditions;
     }
 
@@ -142,20 +143,26 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
                             + ", so text for it loses its spelling; CAST(… AS VARCHAR) keeps it",
                     arguments);
         }
+        if (scalar == null && known == null && type != AttributeType.S && !isOfTime()) {
+            // It replaces nothing, and an attribute may serve several kinds of item.
+            warn(otherType(text, type), arguments);
+            return text;
+        }
         return required(Objects.requireNonNullElse(scalar, text), type);
     }
 
     private AttributeValue required(AttributeValue value, AttributeType expected) {
-
         if (value instanceof StringValue text && expected != AttributeType.S) {
-            throw new QueryException(
-                    QueryErrorCode.TYPE_MISMATCH,
-                    "\"" + name + "\" is a " + expected.words() + ", and the statement has text for it; "
-                            + (expected == AttributeType.N && isTime(text)
-                                    ? "UNIX_TIMESTAMP(…) gives seconds since 1970"
-                                    : "write CAST(… AS VARCHAR) if that is intended"));
+            throw new QueryException(QueryErrorCode.TYPE_MISMATCH, otherType(text, expected));
         }
         return value;
+    }
+
+    private String otherType(StringValue text, AttributeType expected) {
+        return "\"" + name + "\" is a " + expected.words() + ", and the statement has text for it; "
+                + (expected == AttributeType.N && isTime(text)
+                        ? "UNIX_TIMESTAMP(…) gives seconds since 1970"
+                        : "write CAST(… AS VARCHAR) if that is intended");
     }
 
     private static void warn(String message, Arguments arguments) {
