@@ -47,6 +47,7 @@ final class Report {
         answer.count().ifPresent(count -> sections.put(COUNT, List.of(count.toString())));
         // Whether a global index may lag, and whether the end of a stream is proved, depends on the store.
         List<String> warnings = answer.warnings().stream()
+                .filter(warning -> !warning.contains("has a hidden key"))
                 .filter(warning -> !warning.startsWith("01P42"))
                 .toList();
         if (!warnings.isEmpty()) {
