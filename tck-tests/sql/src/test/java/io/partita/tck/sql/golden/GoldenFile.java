@@ -88,7 +88,7 @@ final class GoldenFile {
         recorded.add(answered);
         if (!record) {
             boolean hasSameCosts = home.hasSameCosts() && (home.hasOrderedKeys() || !readsRange(block));
-            Block expected = home.hasEngineDefaults() ? block : EngineDefaults.removedFrom(block);
+            Block expected = home.hasEngineDefaults() ? block : EngineDefaults.removedFrom(block, answered);
             assertThat(String.join("\n", comparable(answered, hasSameCosts).lines()))
                     .isEqualTo(
                             String.join("\n", comparable(expected, hasSameCosts).lines()));

@@ -45,7 +45,7 @@ final class Report {
         answer.error().ifPresent(error -> sections.put(ERROR, error(error)));
         answer.rows().ifPresent(rows -> sections.put(isOrdered(block, isNew) ? ROWS : UNORDERED, rows(answer, rows)));
         answer.count().ifPresent(count -> sections.put(COUNT, List.of(count.toString())));
-        // Whether a global index may lag, and whether the end of a stream is proved, depends on the store.
+        // Whether a hidden key serves, and whether the end of a stream is proved, depends on the store.
         List<String> warnings = answer.warnings().stream()
                 .filter(warning -> !warning.contains("has a hidden key"))
                 .filter(warning -> !warning.startsWith("01P42"))
