@@ -21,7 +21,6 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,10 +68,10 @@ final class OutsideWrites {
                 || (staging.actions().isEmpty() && steps.removed().stream().allMatch(name -> row.get(name) == null))) {
             return staging;
         }
-        Map<String, AttributeValue> digests = new HashMap<>();
-        watched.forEach(name -> digests.put(name, digest(row.get(name))));
+        // One text holds them in the order of the names, because some endpoints cannot compare maps in a condition.
+        String digests = watched.stream().map(name -> digest(row.get(name))).collect(Collectors.joining(" "));
         List<Update.Action> actions = new ArrayList<>(staging.actions());
-        actions.add(new Update.SetTo(Path.of(DIGESTS), new Update.Constant(new AttributeValue.MapValue(digests))));
+        actions.add(new Update.SetTo(Path.of(DIGESTS), new Update.Constant(AttributeValue.of(digests))));
         return new Update(actions);
     }
 
@@ -80,12 +80,12 @@ final class OutsideWrites {
         return row.get(DIGESTS) == null ? Stream.empty() : Stream.of(new Update.Remove(Path.of(DIGESTS)));
     }
 
-    private static AttributeValue digest(@Nullable AttributeValue value) {
+    private static String digest(@Nullable AttributeValue value) {
         return value == null
-                ? AttributeValue.nullValue()
-                : AttributeValue.of(Hashing.farmHashFingerprint64()
+                ? "-"
+                : Hashing.farmHashFingerprint64()
                         .hashString(value.type() + ValueJson.of(value), StandardCharsets.UTF_8)
-                        .asLong());
+                        .toString();
     }
 
     /**
@@ -161,10 +161,13 @@ final class OutsideWrites {
 
     /** The attributes that another client has written since the staging. One that has put a whole item has written all. */
     private Set<String> written(Item row) {
-        if (row.get(DIGESTS) instanceof AttributeValue.MapValue digests) {
-            return watched.stream()
-                    .filter(name ->
-                            !digest(row.get(name)).equals(digests.entries().get(name)))
+        if (row.get(DIGESTS) instanceof AttributeValue.StringValue digests) {
+            List<String> names = List.copyOf(watched);
+            List<String> staged = List.of(digests.value().split(" ", -1));
+            return IntStream.range(0, names.size())
+                    .filter(place -> place >= staged.size()
+                            || !digest(row.get(names.get(place))).equals(staged.get(place)))
+                    .mapToObj(names::get)
                     .collect(Collectors.toSet());
         }
         return isStaged(row)
