@@ -61,9 +61,10 @@ class MixedHistoriesTest {
         boolean isStrict = (seed & 1) == 1;
         String table = "seed" + Long.toUnsignedString(seed);
         try (Clients clients = new Clients(url + "?consistentReads=true")) {
+            // Without the mark of an older definition, only a strict table takes a ttl beside a foreign key.
             clients.run(
                     "CREATE TABLE " + table
-                            + " (id INT PRIMARY KEY, a INT, b INT, c INT CHECK (c < 4), mail TEXT UNIQUE, boss INT REFERENCES "
+                            + " (id INT PRIMARY KEY, a INT, b INT, c INT CHECK (c < 4), mail TEXT UNIQUE, boss INT /* document rules */ REFERENCES "
                             + table + " ON DELETE " + (seed % 3 == 0 ? "SET NULL" : "CASCADE")
                             + ", ends BIGINT, INDEX abc (a, b, c))" + " WITH (ttl = ends, ordered = "
                             + ((seed & 2) == 2) + ", unique_indexes = " + ((seed & 4) == 0) + ", constraints = '"
