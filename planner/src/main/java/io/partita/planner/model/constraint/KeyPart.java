@@ -66,7 +66,7 @@ public record KeyPart(
                         .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    public static String describe(@Nullable AttributeValue value) {
+    static String describe(@Nullable AttributeValue value) {
         return ScalarText.of(value == null ? AttributeValue.nullValue() : value);
     }
 }

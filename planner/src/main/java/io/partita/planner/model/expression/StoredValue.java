@@ -1,11 +1,11 @@
 package io.partita.planner.model.expression;
 
+import com.google.common.base.Ascii;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.error.UnfitValue;
@@ -27,6 +27,8 @@ public enum StoredValue implements ScalarFunction {
     /** A number. Any other known value fails the statement. */
     REQUIRED_NUMBER(AttributeType.N, true),
     REQUIRED_BOOLEAN(AttributeType.BOOL, true);
+
+    private static final int LONGEST_SHOWN = 100;
 
     private final AttributeType type;
     private final boolean isRequired;
@@ -97,11 +99,11 @@ public enum StoredValue implements ScalarFunction {
         if (source.isConstant()) {
             return new QueryException(
                     QueryErrorCode.TYPE_MISMATCH,
-                    name + " is " + expected + ", and " + KeyPart.describe(value) + " is none; correct the value");
+                    name + " is " + expected + ", and " + shown(value) + " is none; correct the value");
         }
         return QueryException.of(
                 QueryErrorCode.TYPE_MISMATCH,
-                name + " has the " + value.type().words() + " " + KeyPart.describe(value) + ", which is not " + expected
+                name + " has the " + value.type().words() + " " + shown(value) + ", which is not " + expected
                         + "; correct it, or pass over such values with TRY_CAST(" + written(source) + " AS "
                         + SqlType.of(wanted).sqlName() + ")",
                 new UnfitValue(name, value));
@@ -112,9 +114,13 @@ public enum StoredValue implements ScalarFunction {
         String name = Objects.requireNonNullElse(SourceName.of(source), "an expression");
         return new QueryException(
                 QueryErrorCode.TYPE_MISMATCH,
-                name + " has values of several types, such as " + KeyPart.describe(one) + " and "
-                        + KeyPart.describe(other) + "; say how to compare them, as in TRY_CAST(" + written(source)
+                name + " has values of several types, such as " + shown(one) + " and "
+                        + shown(other) + "; say how to compare them, as in TRY_CAST(" + written(source)
                         + " AS NUMBER)");
+    }
+
+    private static String shown(AttributeValue value) {
+        return Ascii.truncate(ScalarText.of(value), LONGEST_SHOWN, "…");
     }
 
     private static String written(Scalar source) {
