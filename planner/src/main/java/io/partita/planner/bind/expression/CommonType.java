@@ -164,7 +164,13 @@ public final class CommonType {
                             operands.get(place) instanceof Scalar.Argument || quotedText(operands.get(place)) != null)
                     .forEach(place -> matched.set(place, dialect.spelt(TypedText.UUID, matched.get(place))));
         }
-        return choice(function, matched, places);
+        boolean isExtreme =
+                function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
+        return choice(
+                function,
+                isExtreme ? documents.expressions().stored().amongNumbers(matched) : matched,
+                places,
+                isExtreme);
     }
 
     /** Whether the literals and parameters among some values stand for UUIDs. */
@@ -176,10 +182,8 @@ public final class CommonType {
                 && documents.expressions().dialect().checksUuid(typed.get(0));
     }
 
-    private Scalar choice(ScalarFunction function, List<Scalar> operands, List<Integer> places) {
+    private Scalar choice(ScalarFunction function, List<Scalar> operands, List<Integer> places, boolean isExtreme) {
         List<Scalar> results = places.stream().map(operands::get).toList();
-        boolean isExtreme =
-                function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         OrderedDocuments ordered = documents.expressions().orderedDocuments();
         if (isExtreme && operands.stream().anyMatch(ordered::applies)) {
             return ordered.extreme(DocumentOrder.valueOf(function.symbol()), operands);

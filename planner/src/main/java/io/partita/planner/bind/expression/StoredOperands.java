@@ -60,7 +60,7 @@ final class StoredOperands {
     private boolean mayVary(ColumnDescription column) {
         SqlTable table = documentTable(column.table());
         return !column.isOfSqlTables()
-                && (table == null || column.attribute() == null
+                && ((table == null || column.attribute() == null)
                         ? column.certainType() == SqlType.ANY
                         : (column.certainType() == SqlType.ANY || isPlain(column.certainType()))
                                 && !table.isIndexed(column.attribute()));
@@ -106,7 +106,11 @@ final class StoredOperands {
         List<Scalar> variable =
                 given.stream().filter(each -> !each.isConstant()).toList();
         List<Scalar> converted = new ArrayList<>(compared);
-        if (variable.size() == 1) {
+        if (given.size() == 2 && isList(given.get(1))) {
+            // The elements of a stored list take the type of what is sought among them.
+            converted.set(0, UntypedText.converting(UntypedText.strip(compared.get(0))));
+            return converted;
+        } else if (variable.size() == 1) {
             int subject = given.indexOf(variable.get(0));
             Scalar value = given.get(subject);
             boolean varies = mayVary(value, compared.get(subject));
@@ -122,7 +126,7 @@ final class StoredOperands {
             return converted;
         }
         List<SqlType> declared = given.stream().map(types::of).toList();
-        if (areDeclaredAlike(declared)
+        if (areText(declared)
                 || statesKey(given)
                 || declared.stream().anyMatch(type -> type != SqlType.ANY && !isPlain(type))) {
             return converted;
@@ -131,7 +135,8 @@ final class StoredOperands {
         for (int place = 0; place < given.size() && given.stream().noneMatch(Spread::isSpread); place++) {
             if (!mayVary(given.get(place), compared.get(place))) {
                 continue;
-            } else if (reading != StoredValue.TEXT) {
+            }
+            if (reading != StoredValue.TEXT) {
                 converted.set(place, reading.of(given.get(place)));
             } else if (asksOrder) {
                 converted.set(
@@ -142,6 +147,21 @@ final class StoredOperands {
             }
         }
         return converted;
+    }
+
+    private boolean isList(Scalar candidates) {
+        Scalar list = Coercion.ELEMENTS.strip(candidates);
+        return Spread.isSpread(candidates) && isConvertible(list) && ScalarTypes.certain(list) != SqlType.STRING;
+    }
+
+    /** The operands of GREATEST or LEAST. Beside a number, they are all numbers. */
+    List<Scalar> amongNumbers(List<Scalar> operands) {
+        boolean hasNumber = operands.stream()
+                .anyMatch(
+                        each -> (each.isConstant() ? type(each) : types.of(each).stored()) == AttributeType.N);
+        return operands.stream()
+                .map(each -> hasNumber && mayVary(each) ? StoredValue.REQUIRED_NUMBER.of(types.named(each)) : each)
+                .toList();
     }
 
     /** Text that is read as a number or a boolean stays text where it does not fit. */
@@ -189,11 +209,9 @@ final class StoredOperands {
                 && operands.stream().anyMatch(each -> each instanceof Scalar.Attribute && isKey(each));
     }
 
-    /** Columns that declare one type are compared as they are stored, so that a join can look them up. */
-    private static boolean areDeclaredAlike(List<SqlType> declared) {
-        return declared.stream()
-                .allMatch(type ->
-                        type != SqlType.ANY && type.stored() == declared.get(0).stored());
+    /** Columns of text are compared as they are stored, so that a subquery on them needs no second read of its outer table. */
+    private static boolean areText(List<SqlType> declared) {
+        return declared.stream().allMatch(SqlType.STRING::equals);
     }
 
     /** The conversion that brings values of some declared types to one. */
@@ -236,7 +254,7 @@ final class StoredOperands {
         SqlType other = column.certainType();
         StoredValue reading = reading(Stream.of(own, other));
         if (scope == null
-                || areDeclaredAlike(List.of(own, other))
+                || areText(List.of(own, other))
                 || Stream.of(own, other).anyMatch(type -> type != SqlType.ANY && !isPlain(type))
                 || (reading == StoredValue.TEXT && (asksOrder || (value.isConstant() && own == SqlType.ANY)))) {
             return new WithColumn(null, null);

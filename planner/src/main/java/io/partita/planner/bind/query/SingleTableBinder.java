@@ -81,7 +81,7 @@ final class SingleTableBinder {
                 .bind(binding.settled(select.hints()), view == null ? null : view.hints());
         checkConsistent(hints);
         List<Scalar> conjuncts = conjuncts();
-        Selected selected = select();
+        Selected selected = binding.names().inColumns(this::select);
         RowCountBinder counts = new RowCountBinder(binding);
         return new BoundQuery(
                 table,

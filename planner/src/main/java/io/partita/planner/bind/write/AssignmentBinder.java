@@ -116,7 +116,14 @@ final class AssignmentBinder {
                 table,
                 path.toString(),
                 path.isTopLevel() ? targets.shownType(path.attribute()) : SqlType.ANY,
-                isFormed(path) ? StoredForm.Origin.CAST : origin);
+                isFlag(path) ? StoredForm.Origin.FLAG : isFormed(path) ? StoredForm.Origin.CAST : origin);
+    }
+
+    private boolean isFlag(Path path) {
+        TypedColumn typed = typeOf(path);
+        return typed != null
+                && typed.resultType() == SqlType.BOOLEAN
+                && typed.forms().isEmpty();
     }
 
     /** A timestamp whose form no rule states takes that of the value which it replaces. */

@@ -134,6 +134,8 @@ final class KeptForm {
     }
 
     private boolean isDeclaredBoolean() {
-        return column.stored() == AttributeType.BOOL && form.origin() != StoredForm.Origin.CAST;
+        return (column.stored() == AttributeType.BOOL
+                        || (column.stored() == null && form.origin() == StoredForm.Origin.FLAG))
+                && form.origin() != StoredForm.Origin.CAST;
     }
 }

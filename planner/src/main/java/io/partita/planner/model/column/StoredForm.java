@@ -61,6 +61,8 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
         TEXT,
         /** JSON for an item of an application. Its arrays and strings stand for the sets and binaries that they replace. */
         JSON,
+        /** A column of an entity view with the type BOOLEAN. */
+        FLAG,
         /** A cast, which stays as it is. */
         CAST
     }

@@ -6,8 +6,8 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.OperandTypes;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.ValueOrder;
-import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class Choices {
                 : AttributeValue.nullValue();
     }
 
-    /** Of those that are not NULL; MISSING if they are not all strings, all numbers, all binaries or all booleans. */
+    /** Of those that are not NULL; MISSING for a document. Values of several types fail a statement, and are MISSING in a stored rule. */
     static @Nullable AttributeValue extreme(List<Scalar> operands, Row row, Arguments arguments, int sign) {
         AttributeValue extreme = null;
         Scalar source = operands.get(0);
@@ -48,25 +48,10 @@ final class Choices {
             if (value == null || value.type() == AttributeType.NULL) {
                 continue;
             } else if (!OperandTypes.isOrdered(value.type()) || (extreme != null && extreme.type() != value.type())) {
-                // The warning names an attribute rather than a constant, and text rather than a number.
-                if (extreme != null
-                        && (operand.isConstant() || (value.type() == AttributeType.N && !source.isConstant()))) {
-                    arguments.reportType(
-                            row,
-                            List.of(sign, operands),
-                            source,
-                            extreme,
-                            SqlType.of(value.type()).sqlName());
-                } else {
-                    arguments.reportType(
-                            row,
-                            List.of(sign, operands),
-                            operand,
-                            value,
-                            extreme == null
-                                    ? "STRING|NUMBER|BINARY|BOOLEAN"
-                                    : SqlType.of(extreme.type()).sqlName());
+                if (extreme != null && OperandTypes.isOrdered(value.type()) && arguments.execution() != null) {
+                    throw StoredValue.unordered(operand.isConstant() ? source : operand, extreme, value);
                 }
+                arguments.reportType(row, List.of(sign, operands), operand, value, "STRING|NUMBER|BINARY|BOOLEAN");
                 return null;
             }
             source = operand.isConstant() ? source : operand;

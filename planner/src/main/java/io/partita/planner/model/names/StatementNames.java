@@ -253,6 +253,17 @@ public final class StatementNames {
         }
     }
 
+    /** Binds the columns of a query. Those of a stored view declare their names, so they refuse no write. */
+    public <T> T inColumns(Supplier<T> binder) {
+        Set<MentionKey> before = deliberateDepth > 0 ? Set.copyOf(unsampled.keySet()) : null;
+        T bound = binder.get();
+        if (before != null) {
+            unsampled.replaceAll((key, mention) ->
+                    before.contains(key) ? mention : new Mention(mention.tables(), mention.name(), Use.TESTED, true));
+        }
+        return bound;
+    }
+
     /** Records that the statement reads or writes a table. */
     public void noteTable(SqlTable table) {
         tableNames.add(StoredNames.shown(table.name()));

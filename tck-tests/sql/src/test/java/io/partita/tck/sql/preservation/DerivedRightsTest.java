@@ -60,7 +60,8 @@ class DerivedRightsTest {
                         "ann",
                         MANUAL,
                         "tenant",
-                        MANUAL + "," + FIRST_ROW + "," + statement("Allow", "DescribeTable", "*.pay"),
+                        MANUAL + "," + FIRST_ROW + "," + statement("Allow", "DescribeTable", "*.pay") + ","
+                                + statement("Allow", "ListTagsOfResource", "*.pay"),
                         "reader",
                         MANUAL + "," + READS,
                         "barred",
@@ -248,7 +249,7 @@ class DerivedRightsTest {
 
             assertThat(attempt(clerk, "INSERT INTO pay SELECT g, g FROM generate_series(3, 100100) g"))
                     .startsWith("!54P04")
-                    .contains("may also create, alter and drop");
+                    .contains("could also create, alter and drop");
             assertThat(run(clerk, "SELECT count(*) FROM pay")).isEqualTo("2");
         }
     }
