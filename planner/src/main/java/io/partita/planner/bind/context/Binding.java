@@ -147,13 +147,15 @@ public record Binding(
         return table;
     }
 
-    /** A write would pass over the defaults and constraints that this user cannot read. */
-    private static void requireDeclarations(SqlTable table, Position position) {
+    /** A write would pass over the defaults and constraints that this user cannot read. Partita's engine keeps those of a SQL table for every writer. */
+    private void requireDeclarations(SqlTable table, Position position) {
         table.schemaWarning().ifPresent(fault -> {
             String message = "a write needs all declarations, but " + fault;
-            throw fault.contains(" may not read ")
-                    ? QueryException.of(new StoreException(ErrorCode.ACCESS_DENIED, message))
-                    : new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
+            if (!fault.contains(" may not read ")) {
+                throw new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
+            } else if (!catalog.capabilities().hasGate()) {
+                throw QueryException.of(new StoreException(ErrorCode.ACCESS_DENIED, message));
+            }
         });
     }
 

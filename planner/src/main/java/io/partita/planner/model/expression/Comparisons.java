@@ -28,7 +28,7 @@ public final class Comparisons {
             Scalar left, AttributeValue leftValue, Scalar right, AttributeValue rightValue, Arguments arguments) {
         AttributeValue first = compared(left, leftValue, right, rightValue, arguments);
         AttributeValue second = compared(right, rightValue, left, leftValue, arguments);
-        return first == null || second == null ? null : first.equals(second);
+        return (first == null || second == null) ? null : first.equals(second);
     }
 
     /** The value of an operand as it is compared with that of another one; null if it cannot be converted. */

@@ -26,7 +26,7 @@ final class InPredicate {
                 for (AttributeValue each : Spread.isSpread(operand) || candidate == null
                         ? Spread.elements(candidate)
                         : List.of(candidate)) {
-                    Boolean isEqual = Truth.isKnown(value) && Truth.isKnown(each)
+                    Boolean isEqual = (Truth.isKnown(value) && Truth.isKnown(each))
                             ? Comparisons.areEqual(operands.get(0), value, operand, each, arguments)
                             : null;
                     if (isEqual == null) {

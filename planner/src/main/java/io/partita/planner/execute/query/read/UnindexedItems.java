@@ -62,7 +62,7 @@ final class UnindexedItems implements Cursor<Item> {
         if (sorts.isEmpty()) {
             return found;
         }
-        Comparator<Item> order = (one, other) -> 0;
+        Comparator<Item> order = (unusedOne, unusedOther) -> 0;
         for (KeyAttribute sort : sorts) {
             UnaryOperator<AttributeValue> compared = orders.apply(sort.name());
             order = order.thenComparing(item -> compared.apply(item.get(sort.name())), Values::compare);

@@ -60,8 +60,7 @@ class DerivedRightsTest {
                         "ann",
                         MANUAL,
                         "tenant",
-                        MANUAL + "," + FIRST_ROW + "," + statement("Allow", "DescribeTable", "*.pay") + ","
-                                + statement("Allow", "ListTagsOfResource", "*.pay"),
+                        MANUAL + "," + FIRST_ROW + "," + statement("Allow", "DescribeTable", "*.pay"),
                         "reader",
                         MANUAL + "," + READS,
                         "barred",

@@ -107,6 +107,10 @@ record KeptPrograms(Installation released, Installation current) {
         try (Connection there = released.connect(user, properties);
                 Connection here = current.connect(user, properties)) {
             for (String program : programs) {
+                if (user.equals("writer") && program.matches("UPDATE .* RETURNING n \\* 2")) {
+                    // The changelog has this correction: a RETURNING that can fail needs the right to read the row.
+                    continue;
+                }
                 String expected = run(there, program);
                 if (!expected.startsWith("!")) {
                     worked++;

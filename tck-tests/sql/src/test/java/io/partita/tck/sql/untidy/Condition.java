@@ -43,7 +43,7 @@ record Condition(String text, Function<Order, Boolean> truth, Name name) {
         if (Boolean.valueOf(decides).equals(one) || Boolean.valueOf(decides).equals(other)) {
             return decides;
         }
-        return one == null || other == null ? null : Boolean.valueOf(!decides);
+        return (one == null || other == null) ? null : Boolean.valueOf(!decides);
     }
 
     private Condition negated() {

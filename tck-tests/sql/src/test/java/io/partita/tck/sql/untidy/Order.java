@@ -39,7 +39,7 @@ record Order(
                 isWhole || random.nextInt(6) > 0 ? Integer.valueOf(4710 + random.nextInt(4)) : null,
                 !hasJunk && (isWhole || random.nextInt(6) > 0) ? BigDecimal.valueOf(random.nextInt(300), 1) : null,
                 hasJunk,
-                isWhole || random.nextInt(6) > 0 ? Boolean.valueOf(random.nextBoolean()) : null,
+                (isWhole || random.nextInt(6) > 0) ? Boolean.valueOf(random.nextBoolean()) : null,
                 status,
                 switch (isWhole ? 2 : random.nextInt(6)) {
                     case 0 -> null;
