@@ -82,7 +82,7 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
     /** Whether an input is text in every item that qualifies. */
     boolean isText(Scalar input) {
         return KeyEquation.isPiece(input)
-                || of(input, ScalarFunctions.LIKE).anyMatch(pattern -> matchesOnlyText(literal(pattern.get(0))))
+                || patternsOfText(input).findAny().isPresent()
                 || of(input, ScalarFunctions.HAS_TYPE)
                         .anyMatch(type -> AttributeType.S.name().equals(literal(type.get(0))))
                 || KeyEquation.keys(table)
@@ -97,14 +97,22 @@ record InputTerms(List<Scalar> conjuncts, TableDefinition table, KnownValues kno
 
     /** Whether a pattern gives all values of an input one length. */
     boolean hasOneLength(Scalar input) {
-        return of(input, ScalarFunctions.LIKE)
-                .map(pattern -> literal(pattern.get(0)))
-                .anyMatch(pattern -> pattern != null && matchesOnlyText(pattern) && !pattern.contains("%"));
+        return patternsOfText(input)
+                .map(InputTerms::literal)
+                .anyMatch(pattern -> pattern != null && !pattern.contains("%"));
     }
 
-    /** LIKE also matches the text of a number or a boolean. */
-    private static boolean matchesOnlyText(@Nullable String pattern) {
-        return pattern != null && !pattern.matches("%*-?[0-9._%]*|[truefals_%]*");
+    /** The patterns of an input that only text can match. A LIKE that converts its operand also matches numbers and booleans. */
+    private Stream<Scalar> patternsOfText(Scalar input) {
+        return of(input, ScalarFunctions.LIKE)
+                .filter(values -> !conjuncts.contains(new Scalar.Call(
+                                ScalarFunctions.LIKE,
+                                Stream.concat(Stream.of(StoredValue.SEARCHED.of(input)), values.stream())
+                                        .toList()))
+                        || Optional.ofNullable(literal(values.get(0)))
+                                .filter(pattern -> !pattern.matches("%*-?[0-9._%]*|[truefals_%]*"))
+                                .isPresent())
+                .map(values -> values.get(0));
     }
 
     static @Nullable String literal(Scalar scalar) {

@@ -401,7 +401,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         Connection first = client(Product.AMAZON);
         run(first, CREATE);
         run(first, "CREATE TABLE other (id INTEGER PRIMARY KEY)");
-        run(first, "UPDATE partita_schemas SET \"schema\" = 'nonsense' WHERE name = 'memo'");
+        run(first, "UPDATE partita_schemas SET \"schema\" = CAST('nonsense' AS VARCHAR) WHERE name = 'memo'");
 
         Connection second = client(Product.AMAZON);
         assertThatThrownBy(() -> run(second, "INSERT INTO memo (id) VALUES (1)"))
