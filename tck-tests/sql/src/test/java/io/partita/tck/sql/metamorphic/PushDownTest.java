@@ -117,12 +117,10 @@ class PushDownTest {
             rows(connection, "CREATE TABLE mixed (id NUMBER PARTITION KEY)");
             rows(connection, "INSERT INTO mixed (id, v) VALUES (1, 4), (2, 'a'), (3, 5), (4, TRUE), (5, 6), (6, 7)");
 
-            assertThat(rows(connection, "SELECT SUM(v) FROM mixed"))
-                    .hasSize(2)
-                    .startsWith("22")
-                    .last()
-                    .asString()
-                    .startsWith("v has 2 values that are not");
+            assertThatThrownBy(() -> rows(connection, "SELECT SUM(v) FROM mixed"))
+                    .hasMessageStartingWith("in the item of \"mixed\" with id = 2, v has the string 'a'");
+            assertThat(rows(connection, "SELECT SUM(v) FROM mixed WHERE v > 0")).containsExactly("23");
+
             assertThat(
                             rows(
                                     connection,
