@@ -1,6 +1,6 @@
 package io.partita.planner.execute.schema.change;
 
-import com.google.common.hash.Hashing;
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
@@ -21,6 +21,8 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,9 +85,12 @@ final class OutsideWrites {
     private static String digest(@Nullable AttributeValue value) {
         return value == null
                 ? "-"
-                : Hashing.farmHashFingerprint64()
-                        .hashString(value.type() + ValueJson.of(value), StandardCharsets.UTF_8)
-                        .toString();
+                : HexFormat.of()
+                        .formatHex(
+                                Digests.sha256()
+                                        .digest((value.type() + ValueJson.of(value)).getBytes(StandardCharsets.UTF_8)),
+                                0,
+                                Long.BYTES);
     }
 
     /**
@@ -100,6 +105,7 @@ final class OutsideWrites {
             @Nullable UnaryOperator<Item> conversion,
             Map<String, AttributeValue> fills) {
         List<Item> open = rows;
+        Set<Item> unchanged = new HashSet<>();
         for (int attempts = 0; !open.isEmpty(); attempts++) {
             if (attempts == MOST_ATTEMPTS) {
                 throw new QueryException(
@@ -114,7 +120,7 @@ final class OutsideWrites {
             List<@Nullable StoreException> refusals = context.send(
                     lease,
                     held -> writes.stream()
-                            .map(each -> write(held, each.row(), each.update()))
+                            .map(each -> write(held, each.row(), each.update(), unchanged.contains(each.row())))
                             .toList());
             open = new ArrayList<>();
             for (int place = 0; place < writes.size(); place++) {
@@ -122,6 +128,9 @@ final class OutsideWrites {
                 Item now = refusals.get(place) == null ? null : read(context, lease.table(), write.row());
                 if (now != null && isUnfinished(now, write.update().applyTo(write.row()))) {
                     open.add(now);
+                    if (now.equals(write.row())) {
+                        unchanged.add(now);
+                    }
                 }
             }
         }
@@ -200,11 +209,18 @@ final class OutsideWrites {
         return names;
     }
 
-    /** The write of a row, which fails if the item differs from the row in what the change writes. */
-    private WriteRequest write(SqlTable table, Item row, Update finishing) {
+    /**
+     * The write of a row, which fails if the item differs from the row in what the change writes.
+     *
+     * @param wasRefused whether the store has refused that write although the item was as read, because it cannot compare maps and lists
+     */
+    private WriteRequest write(SqlTable table, Item row, Update finishing, boolean wasRefused) {
         KeySchema key = table.definition().key();
         Set<String> names = changed();
         names.add(DIGESTS);
+        names.removeIf(name -> wasRefused
+                && (row.get(name) instanceof AttributeValue.MapValue
+                        || row.get(name) instanceof AttributeValue.ListValue));
         return new WriteRequest.UpdateItem(
                 table.name(),
                 KeyValues.of(key, row),
