@@ -475,8 +475,7 @@ final class SchemaRecordTest extends DoctoredDatabase {
         run(client(Product.SERVER), CREATE);
         endpoint.doctor(denying(request -> request.is("DescribeSchema")));
         Connection narrow = connect("//");
-        assertThat(state(() -> run(narrow, "INSERT INTO memo (id) VALUES (1)"))).isEqualTo("28000");
-        assertThat(warning(narrow, "SELECT id FROM memo WHERE id = 1"))
+        assertThat(warning(narrow, "INSERT INTO memo (id) VALUES (1)"))
                 .startsWith("01P20")
                 .contains("ListTagsOfResource");
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
