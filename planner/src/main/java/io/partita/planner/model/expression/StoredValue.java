@@ -111,11 +111,12 @@ public enum StoredValue implements ScalarFunction {
 
     /** The error of MIN or MAX for two values that differ in type. */
     public static QueryException unordered(Scalar source, AttributeValue one, AttributeValue other) {
+        boolean isFirst = ValueOrder.ASCENDING.compare(one, other) < 0;
         String name = Objects.requireNonNullElse(SourceName.of(source), "an expression");
         return new QueryException(
                 QueryErrorCode.TYPE_MISMATCH,
-                name + " has values of several types, such as " + shown(one) + " and "
-                        + shown(other) + "; say how to compare them, as in TRY_CAST(" + written(source)
+                name + " has values of several types, such as " + shown(isFirst ? one : other) + " and "
+                        + shown(isFirst ? other : one) + "; say how to compare them, as in TRY_CAST(" + written(source)
                         + " AS NUMBER)");
     }
 
