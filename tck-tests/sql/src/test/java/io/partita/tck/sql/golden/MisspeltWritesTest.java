@@ -25,19 +25,13 @@ class MisspeltWritesTest {
     /** Quoted text, or a word that is no alias, function or step of a path. */
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|(?<!\\.|AS )\\b[a-zA-Z]{2,}\\b(?!\\()");
 
-    /** The places where a name is assigned, removed or tested for existence. */
-    private static final String EXPECTS_ABSENCE =
-            "(?is)(SET |, |KEY UPDATE )\\(?#[^ ]*(, \\w+\\))? =|REMOVE ([^ ]+, )*#|(INTO \\w+|INSERT) \\([^)]*#|# IS (NOT )?MISSING|exists\\(#";
-
     private final Random random = new Random(Seeds.orElse(1));
     private int refused;
-    private int warned;
 
     @Test
-    void dataChangesOnlyWhereAbsenceIsExpectedAndNeverWithoutAWarning() throws IOException, SQLException {
+    void noneChangesData() throws IOException, SQLException {
         assertThat(GoldenReplay.run(this::check)).isGreaterThan(200);
         assertThat(refused).isGreaterThan(50);
-        assertThat(warned).isGreaterThan(20);
     }
 
     private boolean check(Scenario scenario, Block block, SoftAssertions softly) throws SQLException {
@@ -74,16 +68,8 @@ class MisspeltWritesTest {
         boolean hasChanged = !before.equals(scenario.database().dump());
         if (answer.error().filter(error -> error.getSQLState().equals("42703")).isPresent()) {
             refused++;
-            softly.assertThat(hasChanged).as(misspelt).isFalse();
-        } else if (hasChanged) {
-            softly.assertThat(misspelt).containsPattern(EXPECTS_ABSENCE.replace("#", slip));
-            if (answer.error().isEmpty()) {
-                warned++;
-                softly.assertThat(answer.warnings())
-                        .as(misspelt)
-                        .anyMatch(warning -> warning.startsWith("01P11") && warning.contains(slip));
-            }
         }
+        softly.assertThat(hasChanged).as(misspelt).isFalse();
     }
 
     private String slip(String name) {
