@@ -3,22 +3,18 @@ package io.partita.jdbc.pair;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TimeToLive;
 import io.partita.jdbc.statement.Quoting;
 import io.partita.planner.dump.DumpedPart;
 import io.partita.planner.dump.DumpedSchema;
+import io.partita.planner.dump.LateIndexes;
 import io.partita.planner.execute.write.WriteKeys;
-import io.partita.planner.model.catalog.DefinitionText;
-import io.partita.planner.model.catalog.RuleSpelling;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,18 +33,15 @@ public final class TableCopy {
     private static final int BATCH_ITEMS = 1_000;
     private static final long BATCH_BYTES = 4L << 20;
 
-    private static final Set<AttributeValue> EMPTY_KEYS = Set.of(AttributeValue.of(""), AttributeValue.of(new byte[0]));
-
     private final TableEnd source;
     private final TableEnd target;
     private final @Nullable OnTakenKey conflict;
     private final Consumer<String> notes;
     private final @Nullable Settings settings;
 
-    /** The global indexes of a new table that its items have to fit, and the statements that add the others after the items. */
-    private final List<IndexDefinition> indexes = new ArrayList<>();
+    /** Null unless the copy has created its table. */
+    private @Nullable LateIndexes late;
 
-    private final List<String> lateIndexes = new ArrayList<>();
     private long read;
     private long written;
     private long batchBytes;
@@ -91,13 +84,13 @@ public final class TableCopy {
         try {
             copyRows();
             for (String statement :
-                    Stream.concat(lateIndexes.stream(), afterRows.stream()).toList()) {
+                    Stream.concat(lateIndexes().stream(), afterRows.stream()).toList()) {
                 target.execute(statement);
             }
         } catch (SQLException failure) {
             notes.accept("the copy is incomplete; "
                     + (afterRows.isEmpty()
-                                    && lateIndexes.isEmpty()
+                                    && lateIndexes().isEmpty()
                                     && !TableDiff.key(source.table()).isEmpty()
                             ? "--on-conflict skip continues it"
                             : "drop its table, and copy again"));
@@ -155,11 +148,9 @@ public final class TableCopy {
         for (String statement : schema.beforeRows()) {
             target.execute(statement);
         }
-        if (!target.table().isSqlTable()) {
-            target.table().definition().indexes().stream()
-                    .filter(IndexDefinition::isGlobal)
-                    .forEach(indexes::add);
-        }
+        SqlTable created = target.table();
+        SqlCatalog catalog = target.catalog();
+        late = new LateIndexes(created, () -> catalog.withCapacity(created.definition()));
         return Stream.concat(schema.positions().stream(), schema.afterRows().stream())
                 .toList();
     }
@@ -168,27 +159,20 @@ public final class TableCopy {
         return settings != Settings.KEEP;
     }
 
-    /** An index that is younger than an item leaves it out if it does not fit, but refuses to take it. */
-    private void postponeIndexesFor(Map<String, AttributeValue> item) throws SQLException {
-        for (IndexDefinition index : List.copyOf(indexes)) {
-            if (index.key().attributes().stream().anyMatch(key -> !fits(item.get(key.name()), key))) {
-                TableDefinition table =
-                        target.catalog().withCapacity(target.table().definition());
-                String alter = "ALTER TABLE " + Quoting.identifier(table.name(), true);
-                notes.accept("the item " + WriteKeys.ofRow(source.table(), Item.of(item))
-                        + " does not fit the key of the index " + index.name()
-                        + ", so the copy adds that index after the items");
-                String clause = DefinitionText.forDump(table, TimeToLive.NONE, 0, RuleSpelling.AS_STORED, true, "")
-                        .unvalidatedIndex(index);
-                lateIndexes.add(alter + " ADD " + clause);
-                target.execute(alter + " DROP INDEX " + Quoting.identifier(index.name(), true));
-                indexes.remove(index);
-            }
-        }
+    private List<String> lateIndexes() {
+        return late == null ? List.of() : late.additions();
     }
 
-    private static boolean fits(@Nullable AttributeValue value, KeyAttribute key) {
-        return value == null || (value.type() == key.type() && !EMPTY_KEYS.contains(value));
+    private void postponeIndexesFor(Map<String, AttributeValue> item) throws SQLException {
+        if (late == null) {
+            return;
+        }
+        for (IndexDefinition index : late.refusing(item)) {
+            notes.accept("the item " + WriteKeys.ofRow(source.table(), Item.of(item))
+                    + " does not fit the key of the index " + index.name()
+                    + ", so the copy adds that index after the items");
+            target.execute(late.postpone(index));
+        }
     }
 
     private void copyRows() throws SQLException {

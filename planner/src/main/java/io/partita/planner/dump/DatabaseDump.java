@@ -3,6 +3,7 @@ package io.partita.planner.dump;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.script.ScriptReader;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -106,11 +107,18 @@ public record DatabaseDump<E extends Exception>(
         AtomicLong done = new AtomicLong();
         for (SqlTable table : tables) {
             DumpedRows rows = new DumpedRows(table, script);
-            source.read(rows.query(), item -> {
-                rows.add(((AttributeValue.MapValue) item).entries());
+            LateIndexes late = new LateIndexes(table, () -> catalog.withCapacity(table.definition()));
+            source.read(rows.query(), value -> {
+                Map<String, AttributeValue> item = ((AttributeValue.MapValue) value).entries();
+                for (IndexDefinition index : late.refusing(item)) {
+                    rows.end();
+                    writeStatements(List.of(late.postpone(index)));
+                }
+                rows.add(item);
                 source.at(done.incrementAndGet(), total);
             });
             rows.end();
+            writeStatements(late.additions());
             writeStatements(rows.checks());
         }
     }

@@ -3,8 +3,10 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +56,20 @@ class DumpBetweenStoresTest {
                         "-e",
                         "SELECT note FROM readings WHERE dev = 'd' AND at >= TIMESTAMP '2026-05-01 08:00:00Z'"))
                 .contains("found");
+    }
+
+    @Test
+    void anIndexThatItemsContradictIsAddedAfterThem() throws IOException {
+        Path dump = directory.resolve("unfit.sql");
+        partita("sql", directory.resolve("source"), "-e", """
+                CREATE TABLE items (id NUMBER PARTITION KEY);
+                INSERT INTO items SELECT VALUE i FROM [{'id': 1, 'code': 'a', 'n': 1}, {'id': 2, 'code': 7}, {'id': 3, 'code': ''}, {'id': 4, 'code': NULL}] i;
+                CREATE GLOBAL INDEX by_code ON items (code STRING) WITH (validate = false);
+                CREATE GLOBAL INDEX by_n ON items (n NUMBER)""");
+        partita("dump", directory.resolve("source"), "-o", dump);
+        partita("sql", directory.resolve("copy"), "-f", dump);
+        partita("diff", directory.resolve("source"), directory.resolve("copy"), "--table", "items");
+        assertThat(Files.readString(dump)).contains("DROP INDEX by_code").doesNotContain("DROP INDEX by_n");
     }
 
     /** Returns the warnings of the dump of the other store. */
