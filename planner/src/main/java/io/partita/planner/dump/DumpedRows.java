@@ -104,7 +104,7 @@ public final class DumpedRows {
 
     /** The statements after the rows. A load stores times with an offset as they are, and the new table has to note them. */
     List<String> checks() {
-        return times == ForeignTimes.MISPLACED ? List.of("CHECK TABLE " + RuleText.ofName(table.name())) : List.of();
+        return times.breaksOrder() ? List.of("CHECK TABLE " + RuleText.ofName(table.name())) : List.of();
     }
 
     /** Ends the statement that is open. */

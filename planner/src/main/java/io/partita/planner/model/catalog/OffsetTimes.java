@@ -19,6 +19,13 @@ public final class OffsetTimes {
         return !isDeclared || areNoted(table) || !(isOnEngine || TableTraits.hasOnlySqlWriters(definition.tags()));
     }
 
+    /** Whether the store may return the items in another order than that of time. */
+    public static boolean mayBreakOrder(SqlTable table, String attribute, boolean isOnEngine) {
+        return mayBeIn(table, attribute, isOnEngine)
+                || (!Hidden.isName(attribute)
+                        && ForeignTimes.of(table.definition()).breaksOrder());
+    }
+
     /** Whether the table is known to have such times in one of its keys. */
     public static boolean areNoted(SqlTable table) {
         return ForeignTimes.of(table.definition()) == ForeignTimes.MISPLACED;

@@ -86,6 +86,11 @@ public record KeyColumn(
         return type().isTimestamp() && !isPacked && OffsetTimes.mayBeIn(table, attribute.name(), true);
     }
 
+    /** Whether the texts of such a timestamp may have another order than their times. */
+    public boolean mayBreakOrder(SqlTable table) {
+        return type().isTimestamp() && !isPacked && OffsetTimes.mayBreakOrder(table, attribute.name(), true);
+    }
+
     /** Whether a range of entries holds no more than the same range of values. */
     boolean isExact() {
         return !isPacked && !type().isTemporal();

@@ -60,7 +60,7 @@ final class RangeOrdering {
                             && column.attribute().name().equals(term.attribute())
                             && ComputedKey.of(term.value(), known) != null)) {
                 return column.givesOrder()
-                        && !column.mayHaveOffsets(key.target().table())
+                        && !column.mayBreakOrder(key.target().table())
                         && key.target()
                                 .covers(AttributePaths.of(List.of(column.part().value())))
                         && (i < nextColumn || takeNext(column, term))

@@ -22,6 +22,8 @@ public enum ForeignTimes {
     NONE,
     /** A SQL table has spellings that sort with their time, but that SQL does not write. */
     RESPELT,
+    /** Some local times have a blank for the T. They sort before the others of their day, and lookups and ranges find them. */
+    BLANK,
     /** Some texts sort minutes or hours away from their time. */
     MISPLACED;
 
@@ -35,7 +37,14 @@ public enum ForeignTimes {
 
     public static ForeignTimes of(TableDefinition table) {
         String mark = table.tags().get(OPTION);
-        return mark == null ? NONE : mark.equals(RESPELT.name()) ? RESPELT : MISPLACED;
+        return mark == null
+                ? NONE
+                : mark.equals(RESPELT.name()) ? RESPELT : mark.equals(BLANK.name()) ? BLANK : MISPLACED;
+    }
+
+    /** Whether the order of the texts may differ from that of their times. */
+    public boolean breaksOrder() {
+        return compareTo(BLANK) >= 0;
     }
 
     public TableSchema markIn(TableSchema schema) {
@@ -80,6 +89,8 @@ public enum ForeignTimes {
                         ? hasBlank || time.startsWith("Z", MINUTE)
                         : wantsInstant && table.tags().containsKey(INSTANTS_OPTION))) {
             return MISPLACED;
+        } else if (hasBlank) {
+            return BLANK;
         }
         return table.tags().containsKey(KIND_OPTION) && !OF_SQL.matcher(time).matches() ? RESPELT : NONE;
     }

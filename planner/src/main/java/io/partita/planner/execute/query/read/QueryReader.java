@@ -80,7 +80,7 @@ final class QueryReader {
     private static @Nullable String offsets(Branch branch, TableAccess access, ReadContext context) {
         String sort = access.hints().givesOrder() && context.options().dialect().isSql() ? timestamp(branch) : null;
         return sort != null
-                        && OffsetTimes.mayBeIn(
+                        && OffsetTimes.mayBreakOrder(
                                 branch.table(),
                                 sort,
                                 context.store().capabilities().hasEngine())

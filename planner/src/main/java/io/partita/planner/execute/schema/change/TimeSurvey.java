@@ -36,12 +36,11 @@ record TimeSurvey(ChangeContext context) {
                         && former.columns().stream()
                                 .noneMatch(old ->
                                         old.name().equals(column.name()) && ForeignTimes.isWatched(old, former)));
-        return hasNew
-                        && context.catalog().isOnEngine()
-                        && !OffsetTimes.areNoted(before)
-                        && scan(former.name(), planned) == ForeignTimes.MISPLACED
-                ? planned.withSchema(ForeignTimes.MISPLACED.markIn(planned.schema()))
-                : planned;
+        if (!hasNew || !context.catalog().isOnEngine() || OffsetTimes.areNoted(before)) {
+            return planned;
+        }
+        ForeignTimes found = scan(former.name(), planned);
+        return found.breaksOrder() ? planned.withSchema(found.markIn(planned.schema())) : planned;
     }
 
     private ForeignTimes scan(String name, TableDefinition table) {

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sort key in which an application has written each time with another offset. Reading n is taken n hours after the start. */
 final class RangesWithOffsetsTest extends DoctoredDatabase {
@@ -28,6 +29,33 @@ final class RangesWithOffsetsTest extends DoctoredDatabase {
 
     private static List<String> readings(int from, int to) {
         return IntStream.rangeClosed(from, to).mapToObj(String::valueOf).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dev STRING PARTITION KEY, at TIMESTAMP SORT KEY",
+                "dev TEXT, at TIMESTAMP, n INT, PRIMARY KEY (dev, at)"
+            })
+    void localTimesWithABlankSortAmongTheOthers(String columns) throws SQLException {
+        Connection connection = connect("//");
+        run(connection, "CREATE TABLE readings (" + columns + ")");
+        for (int n = 0; n < 10; n++) {
+            ForeignItems.put(
+                    endpoint.store(),
+                    "readings",
+                    "dev",
+                    "d",
+                    "at",
+                    "2026-05-01" + (n % 3 == 0 ? " 0" : "T0") + n + ":00:00",
+                    "n",
+                    n);
+        }
+        run(connection, "CHECK TABLE readings");
+        assertThat(run(connection, "SELECT n FROM readings WHERE dev = 'd' ORDER BY at"))
+                .isEqualTo(readings(0, 9));
+        assertThat(run(connection, "SELECT n FROM readings WHERE dev = 'd' ORDER BY at DESC LIMIT 2"))
+                .containsExactly("9", "8");
     }
 
     @ParameterizedTest
