@@ -103,11 +103,7 @@ final class IndexKeyCheck {
                     item,
                     "a " + value.type().words() + ", not a "
                             + key.attribute().type().words() + ",",
-                    (value.type().mayBeKey()
-                                    ? "write " + name + " "
-                                            + value.type().words().toUpperCase(Locale.ROOT) + " in the key, or "
-                                    : "")
-                            + "first correct the items with another type, which TYPEOF(" + name + ") finds");
+                    conversion(key, value.type()));
         } else if (!table.definition().takesAnyIndexKeys()
                 && !IndexKeys.fits(key.index().key(), key.attribute(), value)) {
             String hidden = table.isSqlTable() && !context.catalog().isOnEngine()
@@ -123,6 +119,20 @@ final class IndexKeyCheck {
                                     + IndexKeys.mostBytes(key.index().key(), key.attribute()) + " bytes",
                             "first shorten such values" + hidden);
         }
+    }
+
+    private String conversion(NewKey key, AttributeType found) {
+        String name = RuleText.ofName(key.attribute().name());
+        String condition = "TYPEOF(" + name + ") = '" + found + "'";
+        AttributeType wanted = key.attribute().type();
+        if (wanted == AttributeType.B || (found != AttributeType.S && found != AttributeType.N)) {
+            return "first correct the items with " + condition;
+        }
+        return "first run UPDATE " + RuleText.ofName(StoredNames.shown(table.name())) + " SET " + name + " = CAST("
+                + name + " AS "
+                + (wanted == AttributeType.N ? "NUMBER" : "VARCHAR") + ") WHERE " + condition + ". If all items have a "
+                + found.words()
+                + " there, write " + name + " " + found.words().toUpperCase(Locale.ROOT) + " in the key";
     }
 
     private String removal(String name, String condition) {

@@ -34,7 +34,7 @@ final class UnfitIndexKeysTest extends DoctoredDatabase {
         true;  7;    code STRING;                            write code NUMBER in the key
         false; 7;    code STRING;                            write code NUMBER in the key
         true;  'a';  id PARTITION KEY, code NUMBER SORT KEY; write code STRING in the key
-        true;  TRUE; code STRING;                            TYPEOF(code)
+        true;  TRUE; code STRING;                            TYPEOF(code) = 'BOOL'
         """)
     void anIndexThatTheItemsContradictIsRefused(boolean isAtAmazon, String value, String key, String cure)
             throws SQLException {
@@ -61,6 +61,20 @@ final class UnfitIndexKeysTest extends DoctoredDatabase {
         run(connection, message.substring(message.indexOf("UPDATE items")));
         run(connection, create);
         assertThat(run(connection, "SELECT id FROM items.by_code")).containsExactly("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NUMBER", "STRING"})
+    void theCureForMixedTypesWorks(String type) throws SQLException {
+        Connection connection = items(true);
+        run(connection, "INSERT INTO items VALUE {'id': 1, 'code': 7}");
+        run(connection, "INSERT INTO items VALUE {'id': 2, 'code': '8'}");
+        String create = "CREATE GLOBAL INDEX by_code ON items (code " + type + ")";
+        String message = catchThrowableOfType(SQLException.class, () -> run(connection, create))
+                .getMessage();
+        run(connection, message.substring(message.indexOf("UPDATE items"), message.indexOf(". If all")));
+        run(connection, create);
+        assertThat(run(connection, "SELECT id FROM items.by_code")).containsExactlyInAnyOrder("1", "2");
     }
 
     @ParameterizedTest
