@@ -480,10 +480,13 @@ public final class PreparedQuery {
             List<List<@Nullable AttributeValue>> entries,
             Execution execution,
             PlanExecutor executor) {
+        if (statement.samples().groupsUndeclared()) {
+            execution.checkGroups();
+        }
         List<UnsampledName> names = statement.samples().names();
         return names.isEmpty()
                 ? executor
-                : new NameCheck(names, executor, execution)
+                : new NameCheck(names, engine.catalog().samples(), executor, execution)
                         .before(
                                 statement.plan(),
                                 dry -> entries.stream()

@@ -6,11 +6,13 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.inspect.namecheck.MissingNames;
 import io.partita.planner.execute.inspect.namecheck.NameWatchingStore;
 import io.partita.planner.execute.write.transaction.DryRunStore;
+import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions.UnknownNames;
 import java.util.EnumSet;
@@ -29,11 +31,13 @@ public final class NameCheck {
             EnumSet.of(QueryErrorCode.NULL_KEY, QueryErrorCode.TYPE_MISMATCH);
 
     private final List<UnsampledName> names;
+    private final TableSamples samples;
     private final PlanExecutor executor;
     private final Execution execution;
 
-    public NameCheck(List<UnsampledName> names, PlanExecutor executor, Execution execution) {
+    public NameCheck(List<UnsampledName> names, TableSamples samples, PlanExecutor executor, Execution execution) {
         this.names = names;
+        this.samples = samples;
         this.executor = executor;
         this.execution = execution;
     }
@@ -63,6 +67,9 @@ public final class NameCheck {
                                 name -> isRefused(name, writes) || (writes && name.use() == UnsampledName.Use.READ))) {
             dryRun(plan, sought, arguments);
             return executor;
+        } else if (plan instanceof Plan.Writing writing && lacksSample(writing.write(), sought)) {
+            checkByItems(writing, sought, arguments);
+            return executor;
         } else if (plan instanceof Plan.Staged) {
             // A dry run of a write returns no rows for the next part.
             for (UnsampledName name : sought) {
@@ -76,6 +83,31 @@ public final class NameCheck {
                 ? executor.on(new NameWatchingStore(
                         executor.store(), new MissingNames(sought, name -> execution.withdraw(name.warning()))))
                 : executor;
+    }
+
+    /** A new row has no item that could show a name. */
+    private boolean lacksSample(WritePlan write, List<UnsampledName> sought) {
+        return !(write instanceof WritePlan.Put || write instanceof WritePlan.PutEach)
+                && samples.isDenied(write.table().name())
+                && sought.stream().anyMatch(name -> !name.isDeliberate());
+    }
+
+    /** Looks for a typo among the names of the items that a write would change, once for each name. */
+    private void checkByItems(
+            Plan.Writing plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {
+        try {
+            dryRun(plan, sought, arguments);
+        } catch (QueryException failure) {
+            // A user may write items that she may not read.
+            if (!failure.isDenial()) {
+                throw failure;
+            }
+        }
+        sought.stream()
+                .filter(name ->
+                        name.use() == UnsampledName.Use.ASSIGNED && name.path().isTopLevel())
+                .forEach(name ->
+                        samples.learn(plan.write().table().name(), name.path().attribute()));
     }
 
     private void dryRun(Plan plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {

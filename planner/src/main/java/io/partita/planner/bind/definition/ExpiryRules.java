@@ -8,6 +8,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.Permitted;
+import io.partita.planner.model.older.OlderStatements;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution;
 import java.util.Optional;
@@ -88,7 +89,8 @@ final class ExpiryRules {
                         + "\", and leave their rows in \"" + child
                         + "\" behind; replace the ttl by a scheduled DELETE, declare the foreign key NOT ENFORCED, or on Partita's engine set constraints = 'always'";
         // The dump of such tables has to load. It marks their definition as an older one.
-        if (!sketch.binding.text().contains(RuleText.DOCUMENT_RULES_MARK)) {
+        String text = sketch.binding.text();
+        if (!OlderStatements.isMarked(text) && !text.contains(" ADD " + RuleText.DOCUMENT_RULES_MARK)) {
             throw Refusal.invalid(danger, position);
         }
         warn(danger);

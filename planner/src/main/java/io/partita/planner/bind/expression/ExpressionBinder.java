@@ -82,7 +82,7 @@ public final class ExpressionBinder {
         this.functions = new FunctionBinder(binding, this);
         this.intervals = new IntervalBinder(this, types);
         this.times = new TimeBinder(functions, types);
-        this.comparison = new TimeComparison(types);
+        this.comparison = new TimeComparison(types, stored());
         this.coercion = new OperandCoercion(this, scope);
         this.compared = new ComparedOperands(this, types);
         this.common = new CommonType(types, coercion, documents());

@@ -3,6 +3,7 @@ package io.partita.planner.bind.expression;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
@@ -76,6 +77,11 @@ public final class OperandCoercion {
     /** Reads the numbers and booleans of documents as their text. */
     public Scalar asText(Scalar operand) {
         return expressions.stored().mayVary(operand) ? StoredValue.TEXT.of(operand) : operand;
+    }
+
+    /** Converts the declared columns of document tables in a query whose rows are compared with others. */
+    public BoundRelation.Query asDeclared(BoundRelation.Query query) {
+        return new BoundRelation.Query(expressions.stored().asDeclared(query), query.columns(), query.star());
     }
 
     /** Prepares an operand that has to be a date or a time. A function checks its constants by itself. */

@@ -3,6 +3,7 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
@@ -14,8 +15,10 @@ import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,9 +129,7 @@ final class StoredOperands {
             return converted;
         }
         List<SqlType> declared = given.stream().map(types::of).toList();
-        if (areText(declared)
-                || statesKey(given)
-                || declared.stream().anyMatch(type -> type != SqlType.ANY && !isPlain(type))) {
+        if (statesKey(given) || declared.stream().anyMatch(type -> type != SqlType.ANY && !isPlain(type))) {
             return converted;
         }
         StoredValue reading = reading(declared.stream());
@@ -209,11 +210,6 @@ final class StoredOperands {
                 && operands.stream().anyMatch(each -> each instanceof Scalar.Attribute && isKey(each));
     }
 
-    /** Columns of text are compared as they are stored, so that a subquery on them needs no second read of its outer table. */
-    private static boolean areText(List<SqlType> declared) {
-        return declared.stream().allMatch(SqlType.STRING::equals);
-    }
-
     /** The conversion that brings values of some declared types to one. */
     private static StoredValue reading(Stream<SqlType> declared) {
         List<AttributeType> stored = declared.map(SqlType::stored).toList();
@@ -254,7 +250,6 @@ final class StoredOperands {
         SqlType other = column.certainType();
         StoredValue reading = reading(Stream.of(own, other));
         if (scope == null
-                || areText(List.of(own, other))
                 || Stream.of(own, other).anyMatch(type -> type != SqlType.ANY && !isPlain(type))
                 || (reading == StoredValue.TEXT && (asksOrder || (value.isConstant() && own == SqlType.ANY)))) {
             return new WithColumn(null, null);
@@ -262,6 +257,43 @@ final class StoredOperands {
         boolean isText = reading != StoredValue.TEXT && own == SqlType.STRING && !types.areOfSqlTables(List.of(value));
         boolean hasText = reading != StoredValue.TEXT && other == SqlType.STRING && !column.isOfSqlTables();
         return new WithColumn(isText || mayVary(value) ? reading : null, hasText || mayVary(column) ? reading : null);
+    }
+
+    /** What a value that is declared as a number or as text is sorted and grouped by. */
+    Scalar asDeclared(Scalar value) {
+        SqlType declared = types.of(value);
+        return hasForm(declared) && mayVary(value) ? asDeclared(value, declared) : value;
+    }
+
+    /** Has the statement checked for a key that differs from another only in its type, if no declaration converts it. */
+    void noteGrouped(Scalar value) {
+        if (mayVary(value) && !hasForm(types.of(value))) {
+            expressions.binding().names().groupUndeclared();
+        }
+    }
+
+    /** As {@link #asDeclared(Scalar)} and {@link #noteGrouped}, for the columns of a query whose rows a set operation compares. */
+    BoundRelation asDeclared(BoundRelation.Query query) {
+        List<@Nullable UnaryOperator<Scalar>> forms =
+                new ArrayList<>(Collections.nCopies(query.relation().width(), null));
+        for (int i = 0; i < query.columns().size(); i++) {
+            ColumnDescription column = query.columns().get(i);
+            if (hasForm(column.certainType()) && mayVary(column)) {
+                forms.set(i, value -> asDeclared(value, column.certainType()));
+            } else if (mayVary(column)) {
+                expressions.binding().names().groupUndeclared();
+            }
+        }
+        return TimeComparison.outputs(query.relation(), forms);
+    }
+
+    private static boolean hasForm(SqlType declared) {
+        return declared == SqlType.STRING || declared.stored() == AttributeType.N;
+    }
+
+    private static Scalar asDeclared(Scalar value, SqlType declared) {
+        return (declared == SqlType.STRING ? StoredValue.TEXT : StoredValue.NUMBER_IF_FIT)
+                .of(StoredValue.stripForm(value));
     }
 
     /** The operand of LIKE as text. */

@@ -38,9 +38,11 @@ public final class TimeComparison {
 
     private final ScalarTypes types;
 
-    public TimeComparison(ScalarTypes types) {
+    private final StoredOperands stored;
 
+    TimeComparison(ScalarTypes types, StoredOperands stored) {
         this.types = types;
+        this.stored = stored;
     }
 
     /** Tests whether values of a type are held as text that does not sort as they do. */
@@ -188,12 +190,15 @@ public final class TimeComparison {
     /** The value in the one form that all have which name the same time, as groups and distinct rows need it. */
     public Scalar formed(Scalar value) {
         SqlType type = types.of(value);
+        stored.noteGrouped(value);
         return formed(flag(value), type);
     }
 
     /** A declared BOOLEAN may hold 0 and 1, which sort and group as FALSE and TRUE. */
     private Scalar flag(Scalar value) {
-        return types.attribute(value) != null && types.of(value) == SqlType.BOOLEAN ? Coercion.FLAG.of(value) : value;
+        return types.attribute(value) != null && types.of(value) == SqlType.BOOLEAN
+                ? Coercion.FLAG.of(value)
+                : stored.asDeclared(value);
     }
 
     static Scalar formed(Scalar value, SqlType type) {

@@ -8,11 +8,10 @@ import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
-import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
-import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -52,7 +51,8 @@ final class QueryColumns implements Scope {
                 .mapToObj(i -> new SelectListBinder.Item(
                         new Scalar.Column(i), query.columns().get(i), Optional.empty()))
                 .toList();
-        List<SortTerm> order = new TimeComparison(new ScalarTypes(this))
+        List<SortTerm> order = new ExpressionBinder(binding, this)
+                .comparison()
                 .terms(
                         new OrderBinder(binding.fixed(), this, name -> true, outputs, query.columns())
                                 .bind(clauses.orderBy()),

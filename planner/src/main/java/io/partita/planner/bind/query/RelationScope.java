@@ -620,7 +620,9 @@ final class RelationScope implements Scope {
             List<Path.Step> further = PathSteps.steps(steps);
             Path longer =
                     new Path(description.attribute() == null ? description.label() : description.attribute(), further);
-            return field(source, table.column(new Scalar.Attribute(longer)), path);
+            Scalar member = field(source, table.column(new Scalar.Attribute(longer)), path);
+            DocumentPlace.of(member, this).checkNames(binding, steps, path.position());
+            return member;
         }
         Scalar.Column field = field(source, column, path);
         return steps.isEmpty() ? field : stepInto(field, steps);

@@ -6,6 +6,8 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.OperandCoercion;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.query.CommonColumn.Branch;
 import io.partita.planner.model.expression.Scalar;
@@ -52,8 +54,10 @@ final class SetOperationBinder {
             BoundRelation.Query rightQuery,
             BinaryOperator<BoundRelation> combine) {
         Set<String> byName = matchedByName(leftQuery, rightQuery);
-        Side left = new Side(leftQuery, byName);
-        Side right = new Side(rightQuery, byName);
+        boolean compares = !operation.all() || operation.operator() != Query.SetOperator.UNION;
+        OperandCoercion stored = new ExpressionBinder(binding, null).coercion();
+        Side left = new Side(compares ? stored.asDeclared(leftQuery) : leftQuery, byName);
+        Side right = new Side(compares ? stored.asDeclared(rightQuery) : rightQuery, byName);
         if (left.branches.size() != right.branches.size()) {
             throw BindingRefusals.invalid(
                     "the left side of this " + operation.operator() + " has "
@@ -73,7 +77,7 @@ final class SetOperationBinder {
                 .limit(combined.width())
                 .map(ColumnDescription::certainType)
                 .toList();
-        boolean compares = !operation.all() || operation.operator() != Query.SetOperator.UNION;
+
         if (compares
                 && binding.has(Meaning.POSTGRESQL_TIMES)
                 && types.contains(SqlType.INTERVAL)

@@ -14,7 +14,6 @@ import io.partita.parser.syntax.Statement.MergeClause;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,14 +97,8 @@ public final class WriteBinding {
         }
         List<Identifier> columns = !listed.isEmpty()
                 ? listed
-                : binding.table(table).definition().columns().stream()
-                        .limit(
-                                binding.has(Meaning.INSERT_BY_POSITION)
-                                                || binding.table(table).isSqlTable()
-                                        ? row.elements().size()
-                                        : Long.MAX_VALUE)
-                        .map(column -> new Identifier(column.name(), true, position))
-                        .toList();
+                : WriteTarget.of(binding, table, Optional.empty())
+                        .unlisted(binding, row.elements().size(), position);
         if (columns.size() != row.elements().size()) {
             throw BindingRefusals.invalid(
                     "this row has " + row.elements().size() + " values for " + columns.size() + " columns", position);

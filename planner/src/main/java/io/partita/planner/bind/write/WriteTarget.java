@@ -60,14 +60,21 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
      * @param values how many each row has at most
      */
     List<Identifier> filled(List<Identifier> listed, int values, Position at) {
+        List<Identifier> names = listed.isEmpty() ? first(values, at) : listed;
+        return scope.view() == null ? names : names.stream().map(this::ofTable).toList();
+    }
+
+    /** The names that a row of so many values stands for, if the statement lists none. */
+    List<Identifier> unlisted(Binding binding, int values, Position at) {
+        return first(binding.has(Meaning.INSERT_BY_POSITION) || table.isSqlTable() ? values : Integer.MAX_VALUE, at);
+    }
+
+    private List<Identifier> first(int count, Position at) {
         ViewOutputs view = scope.view();
         Stream<String> all = view == null
                 ? table.definition().columns().stream().map(ColumnDefinition::name)
                 : view.columns().stream().map(ColumnDescription::label);
-        List<Identifier> names = listed.isEmpty()
-                ? all.limit(values).map(name -> new Identifier(name, true, at)).toList()
-                : listed;
-        return view == null ? names : names.stream().map(this::ofTable).toList();
+        return all.limit(count).map(name -> new Identifier(name, true, at)).toList();
     }
 
     private Identifier ofTable(Identifier column) {

@@ -47,7 +47,11 @@ public final class NamedItemRows implements RowCursor {
 
     /** Opens the rows of a plan with these accesses. */
     public static RowCursor open(PlanAccesses accesses, ReadContext context, Supplier<RowCursor> opener) {
-        return accesses.readsDocuments() ? new NamedItemRows(accesses, context, opener) : opener.get();
+        if (!accesses.readsDocuments()) {
+            return opener.get();
+        }
+        context.execution().checkOrders();
+        return new NamedItemRows(accesses, context, opener);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.ScalarPaths;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.UpdateValue;
@@ -131,10 +132,20 @@ final class AssignedValue {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH,
                         ScalarText.of(scalar, arguments) + " has no value where " + known(paths)
-                                + "; an operand has a type that the expression does not take");
+                                + "; an operand has a type that the expression does not take" + conversion(paths));
             }
         }
         return value;
+    }
+
+    /** An assignment converts no text by itself, because the application may need the result as text too. */
+    private String conversion(List<Path> paths) {
+        return paths.stream()
+                .filter(path -> path.in(item) instanceof AttributeValue.StringValue text
+                        && TextReadings.number(text.value()) != null)
+                .findFirst()
+                .map(path -> "; to store a number, write CAST(" + path + " AS NUMBER)")
+                .orElse("");
     }
 
     /** As {@code EXCLUDED.name} does where the inserted row has no such column. */

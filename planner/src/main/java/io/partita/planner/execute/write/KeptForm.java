@@ -68,7 +68,8 @@ final class KeptForm {
     private List<Condition> otherForms(AttributeValue value, @Nullable AttributeValue assigned) {
         if (isJsonDocument(value)) {
             return StoredForm.isShownAs(value.type(), path);
-        } else if (value instanceof StringValue text && (column.stored() == null || isDeclaredDocument())) {
+        } else if (value instanceof StringValue text
+                && (column.stored() == null || isDeclaredDocument() || isTimeForText())) {
             return form.convertsIf(text, path);
         } else if (assigned instanceof StringValue time && isDeclaredTime(time)) {
             return TimeForm.differsIf(time, path);
@@ -89,6 +90,8 @@ final class KeptForm {
             return column.assign(TimeForm.like((StringValue) value, before, form.name(), arguments), arguments);
         } else if (value instanceof StringValue text && column.stored() == null) {
             return form.replacing(text, before, arguments);
+        } else if (value instanceof StringValue text && isTimeForText() && before instanceof StringValue) {
+            return column.assign(Objects.requireNonNull(form.replacing(text, before, arguments)), arguments);
         } else if (value instanceof StringValue text
                 && isDeclaredDocument()
                 && before != null
@@ -115,6 +118,14 @@ final class KeptForm {
                 && form.isOfTime()
                 && value instanceof StringValue time
                 && TimeForm.isTime(time);
+    }
+
+    /** Whether a time goes into a text of an application, such as the key of an index. */
+    private boolean isTimeForText() {
+        return form.isOfTime()
+                && form.shown() == SqlType.STRING
+                && column.stored() == AttributeType.S
+                && !column.isOfSqlTable();
     }
 
     private boolean isJsonDocument(AttributeValue value) {

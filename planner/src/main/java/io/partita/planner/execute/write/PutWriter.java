@@ -3,6 +3,7 @@ package io.partita.planner.execute.write;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
@@ -21,6 +22,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Conflict;
@@ -30,7 +32,6 @@ import io.partita.planner.model.session.Execution;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, UPSERT and REPLACE of one row: one request, and of a row that is there another one to update it. */
@@ -134,11 +135,19 @@ final class PutWriter {
             return options;
         }
         List<Condition> same = entity.distinguishing().stream()
-                .map(name -> WriteKeys.unchanged(name, item))
+                .map(name -> isAlike(name, item))
                 .toList();
         Condition free = new Condition.Or(
                 List.of(WriteKeys.notExists(put.table()), same.size() == 1 ? same.get(0) : new Condition.And(same)));
         return put.table().guard(new WriteOptions(free, options.returnValues(), false));
+    }
+
+    /** An application may have stored the input 7 as '7'. That is the same row. */
+    private static Condition isAlike(String name, Item item) {
+        AttributeValue value = item.get(name);
+        AttributeValue twin = value == null ? null : StoredValue.twin(value);
+        Condition same = WriteKeys.unchanged(name, item);
+        return twin == null ? same : new Condition.Or(List.of(same, Condition.equal(Path.of(name), twin)));
     }
 
     private final class PendingPut implements PendingWrite {
@@ -183,7 +192,7 @@ final class PutWriter {
             Entity entity = put.table().entity();
             if (entity != null
                     && entity.distinguishing().stream()
-                            .anyMatch(name -> !Objects.equals(item.get(name), existing.get(name)))) {
+                            .anyMatch(name -> !isAlike(name, item).test(existing))) {
                 throw WriteKeys.duplicate(put.table(), item);
             }
             Arguments ofRow = arguments.with(AttributeValue.of(item.attributes()));

@@ -247,6 +247,25 @@ public final class TableSamples {
         return memberNames(table);
     }
 
+    /** Whether the user may not scan a table, so that only the items of a statement can show a typo. */
+    public boolean isDenied(String table) {
+        Slot slot = slots.get(table);
+        Sample known = slot == null ? null : slot.sample;
+        return known != null && known.extent() == Extent.DENIED;
+    }
+
+    /** Adds a name without a type to the sample of such a table, so that the next statement need not check it again. */
+    public void learn(String table, String attribute) {
+        Slot slot = slots.get(table);
+        Sample known = slot == null ? null : slot.sample;
+        if (known != null) {
+            keep(
+                    slot,
+                    known.with(new SeenTypes(
+                            Map.of(new SeenTypes.Attribute(attribute, AttributeType.NULL), clock.millis()))));
+        }
+    }
+
     /** Whether the present sample has all items of the table. */
     boolean isWhole(SqlTable table) {
         Sample known = slot(table).sample;

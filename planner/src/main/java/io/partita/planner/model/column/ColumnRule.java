@@ -136,6 +136,10 @@ public final class ColumnRule {
         return isOfSqlTable || role == Role.INDEX_KEY;
     }
 
+    public boolean isOfSqlTable() {
+        return isOfSqlTable;
+    }
+
     /** Whether it is a date or a time of a SQL table. */
     public boolean isSqlTime() {
         return isOfSqlTable && type.isTemporal();

@@ -26,7 +26,9 @@ public enum StoredValue implements ScalarFunction {
     SEARCHED(AttributeType.S, false),
     /** A number. Any other known value fails the statement. */
     REQUIRED_NUMBER(AttributeType.N, true),
-    REQUIRED_BOOLEAN(AttributeType.BOOL, true);
+    REQUIRED_BOOLEAN(AttributeType.BOOL, true),
+    /** The text of a number becomes that number, and other values stay. A column that is declared as a number is sorted and grouped by it. */
+    NUMBER_IF_FIT(AttributeType.N, false);
 
     private static final int LONGEST_SHOWN = 100;
 
@@ -51,13 +53,20 @@ public enum StoredValue implements ScalarFunction {
                 : scalar;
     }
 
+    /** Removes a conversion that leaves the values of a declared type as they are, if a scalar has one. */
+    public static Scalar stripForm(Scalar scalar) {
+        return scalar instanceof Scalar.Call call && (call.function() == TEXT || call.function() == NUMBER_IF_FIT)
+                ? call.operands().get(0)
+                : scalar;
+    }
+
     /** Whether it leaves every number as it is. */
     public boolean keepsNumbers() {
         return type == AttributeType.N;
     }
 
     /** The value with another of the types text, number and boolean, or null if it has no such reading. */
-    static @Nullable AttributeValue read(AttributeValue value, AttributeType wanted) {
+    public static @Nullable AttributeValue read(AttributeValue value, AttributeType wanted) {
         if (value.type() == wanted) {
             return value;
         } else if (value instanceof StringValue text) {
@@ -74,17 +83,27 @@ public enum StoredValue implements ScalarFunction {
         return null;
     }
 
+    /** The value of another type that equals this one where neither has a declared type, as '5' equals 5; or null. */
+    public static @Nullable AttributeValue twin(AttributeValue value) {
+        if (!(value instanceof StringValue)) {
+            return read(value, AttributeType.S);
+        }
+        AttributeValue number = read(value, AttributeType.N);
+        AttributeValue other = number == null ? read(value, AttributeType.BOOL) : number;
+        return other != null && value.equals(read(other, AttributeType.S)) ? other : null;
+    }
+
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
         if (!Truth.isKnown(value)) {
             return value;
         }
-        AttributeValue converted = read(value, type);
+        AttributeValue converted = this == NUMBER_IF_FIT && value instanceof BooleanValue ? null : read(value, type);
         if (converted == null && isRequired) {
             throw unfit(operands.get(0), value, type);
         }
-        if (converted != null || this == TEXT) {
+        if (converted != null || this == TEXT || this == NUMBER_IF_FIT) {
             return converted == null ? value : converted;
         }
         return this == SEARCHED && value.type() != AttributeType.B
@@ -109,15 +128,28 @@ public enum StoredValue implements ScalarFunction {
                 new UnfitValue(name, value));
     }
 
-    /** The error of MIN or MAX for two values that differ in type. */
+    /** The error for two values that have to be ordered, and differ in type. */
     public static QueryException unordered(Scalar source, AttributeValue one, AttributeValue other) {
-        boolean isFirst = ValueOrder.ASCENDING.compare(one, other) < 0;
-        String name = Objects.requireNonNullElse(SourceName.of(source), "an expression");
         return new QueryException(
                 QueryErrorCode.TYPE_MISMATCH,
-                name + " has values of several types, such as " + shown(isFirst ? one : other) + " and "
-                        + shown(isFirst ? other : one) + "; say how to compare them, as in TRY_CAST(" + written(source)
-                        + " AS NUMBER)");
+                Objects.requireNonNullElse(SourceName.of(source), "an expression")
+                        + " has values of several types, such as " + shown(one, other)
+                        + "; say how to compare them, as in TRY_CAST(" + written(source) + " AS NUMBER)");
+    }
+
+    /** The error for a value and its {@link #twin} among the keys of groups or distinct rows. */
+    public static QueryException twins(AttributeValue one, AttributeValue other) {
+        AttributeType type = (one instanceof StringValue ? other : one).type();
+        return new QueryException(
+                QueryErrorCode.TYPE_MISMATCH,
+                "rows differ only in the type of a value, such as " + shown(one, other)
+                        + "; say how to compare them, as in CAST(… AS VARCHAR) or TRY_CAST(… AS "
+                        + SqlType.of(type).sqlName() + "), or declare the attribute with ALTER TABLE … ADD COLUMN");
+    }
+
+    private static String shown(AttributeValue one, AttributeValue other) {
+        boolean isFirst = ValueOrder.ASCENDING.compare(one, other) < 0;
+        return shown(isFirst ? one : other) + " and " + shown(isFirst ? other : one);
     }
 
     private static String shown(AttributeValue value) {

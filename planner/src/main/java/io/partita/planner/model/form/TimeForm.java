@@ -29,6 +29,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
+import java.time.temporal.TemporalQueries;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -179,7 +180,14 @@ public final class TimeForm {
         }
         int unit = (int) Math.pow(10, 9 - digits(form));
         Instant kept = cuts ? instant.minusNanos(instant.get(ChronoField.NANO_OF_SECOND) % unit) : instant;
-        return zoned.matches() ? text(kept, zoned) : AttributeValue.of(local(kept.atZone(arguments.timeZone()), form));
+        if (zoned.matches()) {
+            return text(kept, zoned);
+        }
+        // A local time stays as it is, also one that the clocks of the session skip.
+        ZonedDateTime shown = Moments.of(time) instanceof LocalDateTime local
+                ? local.withNano(kept.get(ChronoField.NANO_OF_SECOND)).atZone(ZoneOffset.UTC)
+                : kept.atZone(arguments.timeZone());
+        return AttributeValue.of(local(shown, form));
     }
 
     /** A time in the form of an example, with all its digits. A local time stays as it is, also one that clocks skip. */
@@ -214,8 +222,8 @@ public final class TimeForm {
             return moment.toInstant();
         }
         LocalDateTime local = temporal instanceof LocalDate date ? date.atStartOfDay() : (LocalDateTime) temporal;
-        return ZonedDateTime.ofLocal(local, arguments.timeZone(), ZoneOffset.from(Moments.of(stored, arguments)))
-                .toInstant();
+        ZoneOffset offset = Moments.of(stored, arguments).query(TemporalQueries.offset());
+        return ZonedDateTime.ofLocal(local, arguments.timeZone(), offset).toInstant();
     }
 
     private static AttributeValue number(Instant instant, BigDecimal stored, String name) {

@@ -8,11 +8,11 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.ValueOrder;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** PartiQL's aggregates over the elements of one list or set. Like those of SQL, they skip NULL. */
@@ -41,12 +41,12 @@ final class CollectionFunctions {
                     Theme.DOCUMENT,
                     "COLL_MIN(list LIST|SET) ANY",
                     "the least element",
-                    in -> known(in).min(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
+                    in -> ordered(in).min(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
             strict(
                     Theme.DOCUMENT,
                     "COLL_MAX(list LIST|SET) ANY",
                     "the greatest element",
-                    in -> known(in).max(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
+                    in -> ordered(in).max(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
             strict(
                     Theme.DOCUMENT,
                     "COLL_EVERY(list LIST) BOOLEAN",
@@ -65,22 +65,38 @@ final class CollectionFunctions {
         return in.elements(0).stream().filter(Truth::isKnown);
     }
 
+    /** Beside a number, the text of a number is one too. */
+    private static Stream<AttributeValue> ordered(Inputs in) {
+        boolean converts =
+                in.arguments().execution() != null && known(in).anyMatch(element -> element.type() == AttributeType.N);
+        return known(in)
+                .map(element -> converts && element.type() == AttributeType.S
+                        ? Objects.requireNonNullElse(StoredValue.read(element, AttributeType.N), element)
+                        : element);
+    }
+
     private static AttributeValue sum(Inputs in) {
         return folded(ScalarFunctions.PLUS, AttributeType.N, in);
     }
 
     private static AttributeValue folded(ScalarFunctions operator, AttributeType type, Inputs in) {
-        Optional<AttributeValue> other =
-                known(in).filter(element -> element.type() != type).findFirst();
-        if (other.isPresent()) {
-            throw new QueryException(
-                    QueryErrorCode.TYPE_MISMATCH,
-                    "an element is a " + other.get().type().words() + ", not a " + type.words()
-                            + "; filter or cast the elements in a subquery");
-        }
         return known(in)
+                .map(element -> converted(element, type, in))
                 .reduce((left, right) -> apply(operator, left, right, in))
                 .orElse(AttributeValue.nullValue());
+    }
+
+    /** The rules of a table and the dialect {@code partiql} convert nothing. */
+    private static AttributeValue converted(AttributeValue element, AttributeType type, Inputs in) {
+        boolean converts = element.type() == type || in.arguments().execution() != null;
+        AttributeValue converted = converts ? StoredValue.read(element, type) : null;
+        if (converted == null) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "an element is a " + element.type().words() + ", not a " + type.words()
+                            + "; filter or cast the elements in a subquery");
+        }
+        return converted;
     }
 
     private static AttributeValue apply(

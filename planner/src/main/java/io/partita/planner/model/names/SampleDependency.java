@@ -7,19 +7,27 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The samples that a plan would profit from if they showed more attributes. Safe to share between threads. */
 public final class SampleDependency {
-    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of());
+    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of(), false);
 
     private static final int EARLY_EXECUTIONS = 16;
 
     private final List<SqlTable> tables;
     private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
+    private final boolean groupsUndeclared;
     private final AtomicLong executions = new AtomicLong();
 
-    SampleDependency(List<SqlTable> tables, List<SqlTable> undeclared, List<UnsampledName> names) {
+    SampleDependency(
+            List<SqlTable> tables, List<SqlTable> undeclared, List<UnsampledName> names, boolean groupsUndeclared) {
+        this.groupsUndeclared = groupsUndeclared;
         this.undeclared = List.copyOf(undeclared);
         this.tables = List.copyOf(tables);
         this.names = List.copyOf(names);
+    }
+
+    /** Whether the statement makes groups or distinct rows of values whose types may vary. */
+    public boolean groupsUndeclared() {
+        return groupsUndeclared;
     }
 
     /** The SQL tables of which the statement names an attribute that is no declared column. */

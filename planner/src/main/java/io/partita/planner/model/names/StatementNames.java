@@ -52,6 +52,7 @@ public final class StatementNames {
     private boolean followsTables;
     private boolean hasSqlTable;
     private boolean hasDocumentTable;
+    private boolean groupsUndeclared;
     private int deliberateDepth;
     private final boolean jsonHasArrows;
     private final MemberSlips members;
@@ -365,6 +366,11 @@ public final class StatementNames {
                 name.position());
     }
 
+    /** Records that the statement makes groups or distinct rows of values whose types may vary. */
+    public void groupUndeclared() {
+        groupsUndeclared = true;
+    }
+
     /** Records that the statement tests whether an attribute exists, so that its absence is expected. */
     public void tested(String attribute) {
         members.tested(attribute);
@@ -396,7 +402,7 @@ public final class StatementNames {
     /** Returns the result, once the whole statement is bound. */
     public SampleDependency dependency() {
         members.tables().forEach(table -> incomplete.put(table.name(), table));
-        if (incomplete.isEmpty() && undeclared.isEmpty()) {
+        if (incomplete.isEmpty() && undeclared.isEmpty() && !groupsUndeclared) {
             return SampleDependency.NONE;
         }
         return new SampleDependency(
@@ -407,10 +413,15 @@ public final class StatementNames {
                                         .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
                                         .limit(MOST_REPORTED)
                                         .map(this::describe)
-                                        .filter(name -> name.endangersData() || name.isReported()),
+                                        .filter(name -> name.endangersData()
+                                                || name.isReported()
+                                                || (name.use() == Use.ASSIGNED
+                                                        && name.tables().stream()
+                                                                .anyMatch(samples::isDenied))),
                                 Stream.concat(
                                         members.checked(), strayDots.stream().limit(MOST_REPORTED)))
-                        .toList());
+                        .toList(),
+                groupsUndeclared);
     }
 
     /** Warns of the attributes that the statement adds to tables that have had only their declared columns. */

@@ -57,6 +57,8 @@ public final class Execution extends CallLimit {
     private @Nullable StatementClock clock;
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
+    private volatile boolean checksOrders;
+    private volatile boolean checksGroups;
     private boolean isInDraft;
     private TransactionOptions.@Nullable AtomicStatements sessionAtomicity;
     private long loadRows;
@@ -508,6 +510,24 @@ public final class Execution extends CallLimit {
     /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
     public boolean warnsOfTypes() {
         return options.dialect().isSql();
+    }
+
+    /** Has the keys of orders checked for numbers that an application has stored as text. */
+    public void checkOrders() {
+        checksOrders = warnsOfTypes();
+    }
+
+    public boolean checksOrders() {
+        return checksOrders;
+    }
+
+    /** The same for groups and distinct rows. Only the binder can ask for that, because the optimizer adds groups of values as they are stored. */
+    public void checkGroups() {
+        checksGroups = warnsOfTypes();
+    }
+
+    public boolean checksGroups() {
+        return checksGroups || (parent != null && parent.checksGroups());
     }
 
     /**

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.AggregateCall;
@@ -119,7 +120,7 @@ final class BlockTree {
         private static Scalar read(Scalar key) {
             return key instanceof Scalar.Call call && call.function() == ScalarFunctions.TIME_FORM
                     ? call.operands().get(0)
-                    : Coercion.FLAG.strip(key);
+                    : StoredValue.stripForm(Coercion.FLAG.strip(key));
         }
 
         CorrelationId correlation() {

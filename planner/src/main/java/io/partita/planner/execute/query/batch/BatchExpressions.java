@@ -58,7 +58,7 @@ public final class BatchExpressions {
 
     /** Whether a decided row needs no evaluation of a scalar, because that would neither warn nor fail. */
     public boolean covers(Scalar scalar) {
-        return isConstant(scalar) || placeOf(scalar) >= 0 || numbers(scalar) != null;
+        return isConstant(scalar) || sourceOf(scalar) >= 0 || numbers(scalar) != null;
     }
 
     /** Whether a scalar is a literal or a parameter. */
@@ -79,6 +79,14 @@ public final class BatchExpressions {
         return bare instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
                 ? batch.placeOf(attribute.path().attribute())
                 : -1;
+    }
+
+    /** The same for a key of groups, which may be converted to its declared type. Equal bytes then still make equal keys. */
+    public int sourceOf(Scalar scalar) {
+        Scalar bare = SourceName.strip(StoredValue.stripForm(SourceName.strip(scalar)));
+        return input != null && bare instanceof Scalar.Column column
+                ? input.sourceOf(outputs.get(column.index()))
+                : placeOf(bare);
     }
 
     /** The vector of a column, a number, or sums, differences and products of those; null for any other scalar. */

@@ -4,6 +4,7 @@ import io.partita.planner.execute.query.reduction.PagePlan.GroupStates;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.JoinKey;
 import io.partita.planner.model.plan.JoinKind;
@@ -34,7 +35,8 @@ public record EarlyGroups(boolean isLeft, GroupStates states, RowNode.HashJoin j
         }
 
         boolean hasPlain(Scalar scalar) {
-            return SourceName.strip(scalar) instanceof Scalar.Column column && has(column.index());
+            return SourceName.strip(StoredValue.stripForm(scalar)) instanceof Scalar.Column column
+                    && has(column.index());
         }
 
         /** The same scalar over rows in which this side begins elsewhere; null if it reads the other side. */

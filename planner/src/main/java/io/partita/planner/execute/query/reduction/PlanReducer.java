@@ -32,6 +32,8 @@ record PlanReducer(PagePlan plan, List<@Nullable AttributeValue> values, Instant
     @Override
     public @Nullable List<Item> reduce(Iterator<Item> items) {
         Execution watched = new Execution(SessionOptions.DEFAULT, 0, 0, Execution.Deadline.NEVER, zone);
+        // The plan does not say which kind of table it reads. The driver knows that, and computes a declined page.
+        watched.checkOrders();
         long begin = clock.millis();
         try {
             PageResult result = new PageRun(plan, Arguments.ofShortWork(values, now, watched))

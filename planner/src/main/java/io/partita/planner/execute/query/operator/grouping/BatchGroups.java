@@ -86,8 +86,10 @@ final class BatchGroups implements BatchSummary {
                     || (call.operands().size() != 1 && !countsRows)) {
                 return null;
             }
-            NumberVector operand =
-                    expressions.numbers(countsRows ? ANY_VALUE : call.operands().get(0));
+            NumberVector operand = expressions.numbers(
+                    countsRows || (call.function() == AggregateFunction.COUNT && call.distinct())
+                            ? ANY_VALUE
+                            : call.operands().get(0));
             if (operand == null) {
                 return null;
             } else if (call.distinct() && !countsRows) {
@@ -101,7 +103,7 @@ final class BatchGroups implements BatchSummary {
         }
         int[] keyPlaces = parts.stream()
                 .filter(part -> !expressions.isConstant(part))
-                .mapToInt(expressions::placeOf)
+                .mapToInt(expressions::sourceOf)
                 .distinct()
                 .toArray();
         return Arrays.stream(keyPlaces).anyMatch(place -> place < 0)

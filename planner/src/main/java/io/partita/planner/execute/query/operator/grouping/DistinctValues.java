@@ -1,12 +1,16 @@
 package io.partita.planner.execute.query.operator.grouping;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.StoredValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Hands each value on once, with the first row that has it. */
 final class DistinctValues implements Accumulator.Mergeable {
@@ -14,6 +18,8 @@ final class DistinctValues implements Accumulator.Mergeable {
     private final boolean keepsRows;
     private final MemoryBound memory;
     private final Map<AttributeValue, Row> seen = new LinkedHashMap<>();
+    private @Nullable AttributeType firstType;
+    private boolean isMixed;
 
     /**
      * Nothing yet.
@@ -30,8 +36,21 @@ final class DistinctValues implements Accumulator.Mergeable {
     public void add(AttributeValue value, Row row) {
         Row kept = keepsRows ? row : Row.EMPTY;
         if (seen.putIfAbsent(value, kept) == null) {
+            refuseTwin(value, false);
             memory.add(HeapSize.of(value) + (keepsRows ? HeapSize.of(row) : 0));
             function.add(value, row);
+        }
+    }
+
+    /** Does for single values what {@link MixedTypes} does for keys, with less to hold for each group. */
+    private void refuseTwin(AttributeValue value, boolean forgets) {
+        if (firstType == null) {
+            firstType = value.type();
+        }
+        isMixed |= value.type() != firstType;
+        AttributeValue twin = isMixed && memory.execution().checksGroups() ? StoredValue.twin(value) : null;
+        if (twin != null && (forgets || seen.containsKey(twin))) {
+            throw StoredValue.twins(value, twin);
         }
     }
 
@@ -41,6 +60,7 @@ final class DistinctValues implements Accumulator.Mergeable {
 
     /** Hands on a value that it has not seen and will not see again, without remembering it. */
     void addOnce(AttributeValue value) {
+        refuseTwin(value, true);
         function.add(value, Row.EMPTY);
     }
 

@@ -5,6 +5,7 @@ import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.tuples.CancellationCheck;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.spill.Overflow;
 import io.partita.planner.model.expression.Row;
@@ -30,6 +31,7 @@ final class GroupTable implements Cursor<Row> {
     private final MemoryBound memory;
     private final Map<TupleKey, OpenGroup> groups = new LinkedHashMap<>();
     private final TupleKey key;
+    private final @Nullable MixedTypes types;
     private final long accumulatorBytes;
 
     /** Each row there follows a tuple with the number of its grouping set, if there are several. */
@@ -57,6 +59,7 @@ final class GroupTable implements Cursor<Row> {
                 + aggregations.stream().mapToLong(Aggregation::accumulatorBytes).sum();
         this.overflow = new Overflow(execution, level);
         this.key = new TupleKey(keys.columns());
+        this.types = MixedTypes.of(execution);
         this.whole = keys.columns() == 0 ? start(key) : null;
         for (int set = 0; level == 0 && set < keys.sets(); set++) {
             if (keys.isWhole(set)) {
@@ -110,6 +113,9 @@ final class GroupTable implements Cursor<Row> {
 
     private @Nullable OpenGroup add(int set, Row row) {
         OpenGroup group = whole != null ? whole : groups.get(keys.fill(key, set, row));
+        if (group == null && types != null) {
+            types.checkKey(key, twin -> late != null || groups.containsKey(twin));
+        }
         if (group == null && late != null) {
             if (keys.sets() > 1) {
                 overflow.add(key, new Tuple(AttributeValue.of(set)));

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.tuples.CancellationCheck;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.spill.Overflow;
@@ -23,6 +24,7 @@ public final class DistinctTuples implements Cursor<Row> {
     private final CancellationCheck cancellationCheck;
     private final Overflow overflow;
     private final Set<TupleKey> seen = new HashSet<>();
+    private final @Nullable MixedTypes types;
     private long overflown;
     private @Nullable Cursor<Row> rest;
 
@@ -39,6 +41,7 @@ public final class DistinctTuples implements Cursor<Row> {
         this.memory = MemoryBound.spilling(execution, "to find distinct rows", "ask for fewer columns or fewer rows");
         this.cancellationCheck = new CancellationCheck(execution);
         this.overflow = new Overflow(execution, level);
+        this.types = MixedTypes.of(execution);
     }
 
     static Cursor<Row> inAnyOrder(Cursor<Row> input, Execution execution) {
@@ -66,6 +69,9 @@ public final class DistinctTuples implements Cursor<Row> {
 
     private boolean passes(Tuple row) {
         TupleKey key = TupleKey.of(numbering == Numbering.IN_INPUT ? withoutNumber(row) : row);
+        if (types != null) {
+            types.checkKey(key, twin -> overflow.isUsed() || seen.contains(twin));
+        }
         if (!overflow.isUsed() && !memory.isFull()) {
             boolean isNew = seen.add(key);
             if (isNew) {

@@ -4,6 +4,7 @@ import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.tuples.CancellationCheck;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.spill.Overflow;
 import io.partita.planner.model.expression.Row;
@@ -26,6 +27,7 @@ final class MatchedTuples implements Cursor<Row> {
     private final Map<TupleKey, Uses> right = new HashMap<>();
     private final MemoryBound memory;
     private final CancellationCheck cancellationCheck;
+    private final @Nullable MixedTypes types;
 
     /** The rows of both sides whose keys have found no room. */
     private final Overflow laterLeft;
@@ -43,6 +45,7 @@ final class MatchedTuples implements Cursor<Row> {
         this.memory =
                 MemoryBound.spilling(execution, "to compare them with others", "ask for fewer columns or fewer rows");
         this.cancellationCheck = new CancellationCheck(execution);
+        this.types = MixedTypes.of(execution);
     }
 
     /** How many left rows a right row still stands for. */
@@ -75,13 +78,21 @@ final class MatchedTuples implements Cursor<Row> {
     private void count(Cursor<Row> rows) {
         for (Row row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
-            TupleKey key = TupleKey.of((Tuple) row);
+            TupleKey key = keyOf((Tuple) row);
             if (!right.containsKey(key) && isFull()) {
                 laterRight.add(key, row);
             } else {
                 uses(key).left++;
             }
         }
+    }
+
+    private TupleKey keyOf(Tuple row) {
+        TupleKey key = TupleKey.of(row);
+        if (types != null) {
+            types.checkKey(key, twin -> laterRight.isUsed() || laterLeft.isUsed() || right.containsKey(twin));
+        }
+        return key;
     }
 
     private boolean isFull() {
@@ -103,7 +114,7 @@ final class MatchedTuples implements Cursor<Row> {
         while (rest == null) {
             cancellationCheck.step();
             if (left.next() instanceof Tuple row) {
-                TupleKey key = TupleKey.of(row);
+                TupleKey key = keyOf(row);
                 if (!right.containsKey(key) && (laterRight.isUsed() || (!all && !wantsMatches && isFull()))) {
                     laterLeft.add(key, row);
                 } else if (passes(key)) {

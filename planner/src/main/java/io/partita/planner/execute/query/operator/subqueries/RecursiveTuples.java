@@ -2,6 +2,7 @@ package io.partita.planner.execute.query.operator.subqueries;
 
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.spill.RowSpool;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -23,6 +24,7 @@ public final class RecursiveTuples implements Cursor<Row> {
     private final int maxDepth;
     private final MemoryBound memory;
     private final Set<TupleKey> seen = new HashSet<>();
+    private final @Nullable MixedTypes types;
     private Cursor<Row> step;
     private RowSpool found;
     private int depth;
@@ -38,6 +40,7 @@ public final class RecursiveTuples implements Cursor<Row> {
         this.maxDepth = execution.options().work().maxRecursionDepth();
         this.memory = new MemoryBound(
                 execution, "to find the distinct rows of a recursion", "write UNION ALL and a condition that ends it");
+        this.types = MixedTypes.of(execution);
         this.found = tables.newSpool();
         this.step = opener.apply(recursion.seed());
     }
@@ -67,6 +70,8 @@ public final class RecursiveTuples implements Cursor<Row> {
         TupleKey key = TupleKey.of((Tuple) row);
         if (!seen.add(key)) {
             return false;
+        } else if (types != null) {
+            types.checkKey(key, seen::contains);
         }
         memory.add(key.heapBytes());
         return true;

@@ -7,6 +7,7 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ValueOrder;
 import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.session.Execution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
     private final SortTerm[] terms;
     private final Scalar[] values;
+    private final MixedTypes types;
 
     public RowOrder(List<SortTerm> terms) {
         this.terms = terms.toArray(SortTerm[]::new);
         this.values = terms.stream().map(SortTerm::value).toArray(Scalar[]::new);
+        this.types = new MixedTypes(values.length);
     }
 
     /** An order of so many values, for rows that only have to come together or in the order of their numbers. */
@@ -29,12 +32,17 @@ public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
                 .toList());
     }
 
-    /** What a row is sorted by. */
+    /** What a row is sorted by. It fails for {@linkplain MixedTypes mixed types} among the rows so far. */
     public @Nullable AttributeValue[] keys(Row row, Arguments arguments) {
         @Nullable AttributeValue[] keys = new AttributeValue[terms.length];
         Columns.evaluate(values, row, arguments, keys);
+        Execution execution = arguments.execution();
+        boolean checksTypes = execution != null && execution.checksOrders();
         for (int i = 0; i < keys.length; i++) {
             keys[i] = keys[i] == NullValue.NULL ? null : keys[i];
+            if (checksTypes) {
+                types.checkOrder(i, values[i], keys[i]);
+            }
         }
         return keys;
     }

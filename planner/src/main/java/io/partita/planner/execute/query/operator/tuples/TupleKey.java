@@ -86,6 +86,10 @@ public final class TupleKey {
         return copy;
     }
 
+    int width() {
+        return values.length;
+    }
+
     /** Whether one of the values is NULL or MISSING. */
     public boolean hasNull() {
         return hasNull;

@@ -6,6 +6,7 @@ import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.query.operator.tuples.Columns;
+import io.partita.planner.execute.query.operator.tuples.MixedTypes;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.read.ReadContext;
@@ -80,11 +81,15 @@ public final class WindowedTuples implements Cursor<Row> {
     private void read(Cursor<Row> input) {
         Columns partitioning = new Columns(window.partition(), context.arguments());
         TupleKey key = new TupleKey(partitioning.width());
+        MixedTypes types = MixedTypes.of(context.execution());
         for (Row next = input.next(); next != null; next = input.next()) {
             cancellationCheck.step();
             @Nullable AttributeValue[] keys = order.keys(next, context.arguments());
             Tuple keyed = ((Tuple) next).with(keys);
             key.fill(partitioning, next);
+            if (types != null) {
+                types.checkKey(key, twin -> sorter != null || held.containsKey(twin));
+            }
             if (sorter == null && memory.isFull()) {
                 beginSorting();
             }
