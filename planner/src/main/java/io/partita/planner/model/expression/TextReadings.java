@@ -25,7 +25,10 @@ public final class TextReadings {
     private TextReadings() {}
 
     public static @Nullable AttributeValue number(String text) {
-        if (text.length() > MAX_LENGTH || !NUMBER.matcher(text.strip()).matches()) {
+        if (text.isEmpty()
+                || text.length() > MAX_LENGTH
+                || Character.isLetter(text.charAt(0))
+                || !NUMBER.matcher(text.strip()).matches()) {
             return null;
         }
         try {
