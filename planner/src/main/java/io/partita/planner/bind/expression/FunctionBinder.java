@@ -66,8 +66,9 @@ public final class FunctionBinder {
 
     Scalar bind(FunctionCall call) {
         Scalar drawn = drawn(call);
-        if (drawn != null) {
-            return drawn;
+        Scalar listed = drawn == null ? new StoredQuantifiers(expressions).ofListed(call) : null;
+        if (drawn != null || listed != null) {
+            return drawn == null ? listed : drawn;
         } else if (OverlapBinder.binds(call)) {
             return new OverlapBinder(expressions, call.position()).bind(call.arguments());
         }

@@ -41,6 +41,17 @@ public final class OperandCoercion {
         }
     }
 
+    /** Binds an aggregate, which must not pass over a value, although it may stand in a condition. */
+    public <T> T outsideCondition(Supplier<T> aggregate) {
+        int depth = conditionDepth;
+        conditionDepth = 0;
+        try {
+            return aggregate.get();
+        } finally {
+            conditionDepth = depth;
+        }
+    }
+
     /** Tests whether a value of SET is being bound. There, an operand of the wrong type is an error. */
     boolean isInAssignment() {
         return isOfWrite && conditionDepth == 0;

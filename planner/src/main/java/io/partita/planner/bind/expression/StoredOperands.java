@@ -49,18 +49,19 @@ final class StoredOperands {
 
     /** Whether a scalar is read from documents, and no index depends on its form. */
     boolean isConvertible(Scalar value) {
-        return readsItems(value)
-                && !Spread.isSpread(value)
-                && !types.areOfSqlTables(List.of(value))
-                && !types.holdsJson(value)
-                && !value.has(this::isIndexed);
+        return isStored(value) && !Spread.isSpread(value) && !value.has(this::isIndexed);
+    }
+
+    /** Whether a scalar is read from documents, be it a key or not. */
+    boolean isStored(Scalar value) {
+        return readsItems(value) && !types.areOfSqlTables(List.of(value)) && !types.holdsJson(value);
     }
 
     private boolean readsItems(Scalar value) {
         return scope != null && !(scope instanceof ColumnScope) && !value.isConstant();
     }
 
-    private boolean mayVary(ColumnDescription column) {
+    boolean mayVary(ColumnDescription column) {
         SqlTable table = documentTable(column.table());
         return !column.isOfSqlTables()
                 && ((table == null || column.attribute() == null)
@@ -259,15 +260,15 @@ final class StoredOperands {
         return new WithColumn(isText || mayVary(value) ? reading : null, hasText || mayVary(column) ? reading : null);
     }
 
-    /** What a value that is declared as a number or as text is sorted and grouped by. */
+    /** What a value that is declared as a number, a boolean or text is sorted and grouped by. */
     Scalar asDeclared(Scalar value) {
         SqlType declared = types.of(value);
-        return hasForm(declared) && mayVary(value) ? asDeclared(value, declared) : value;
+        return isPlain(declared) && mayVary(value) ? asDeclared(value, declared) : value;
     }
 
     /** Has the statement checked for a key that differs from another only in its type, if no declaration converts it. */
     void noteGrouped(Scalar value) {
-        if (mayVary(value) && !hasForm(types.of(value))) {
+        if (mayVary(value) && !isPlain(types.of(value))) {
             expressions.binding().names().groupUndeclared();
         }
     }
@@ -278,7 +279,7 @@ final class StoredOperands {
                 new ArrayList<>(Collections.nCopies(query.relation().width(), null));
         for (int i = 0; i < query.columns().size(); i++) {
             ColumnDescription column = query.columns().get(i);
-            if (hasForm(column.certainType()) && mayVary(column)) {
+            if (isPlain(column.certainType()) && mayVary(column)) {
                 forms.set(i, value -> asDeclared(value, column.certainType()));
             } else if (mayVary(column)) {
                 expressions.binding().names().groupUndeclared();
@@ -287,12 +288,10 @@ final class StoredOperands {
         return TimeComparison.outputs(query.relation(), forms);
     }
 
-    private static boolean hasForm(SqlType declared) {
-        return declared == SqlType.STRING || declared.stored() == AttributeType.N;
-    }
-
     private static Scalar asDeclared(Scalar value, SqlType declared) {
-        return (declared == SqlType.STRING ? StoredValue.TEXT : StoredValue.NUMBER_IF_FIT)
+        return (declared == SqlType.STRING
+                        ? StoredValue.TEXT
+                        : declared == SqlType.BOOLEAN ? StoredValue.BOOLEAN_IF_FIT : StoredValue.NUMBER_IF_FIT)
                 .of(StoredValue.stripForm(value));
     }
 

@@ -194,11 +194,10 @@ public final class TimeComparison {
         return formed(flag(value), type);
     }
 
-    /** A declared BOOLEAN may hold 0 and 1, which sort and group as FALSE and TRUE. */
+    /** A declared BOOLEAN may hold 0 and 1, which sort and group as FALSE and TRUE. The columns of a document table may hold any type. */
     private Scalar flag(Scalar value) {
-        return types.attribute(value) != null && types.of(value) == SqlType.BOOLEAN
-                ? Coercion.FLAG.of(value)
-                : stored.asDeclared(value);
+        boolean isFlag = types.attribute(value) != null && types.of(value) == SqlType.BOOLEAN && !stored.mayVary(value);
+        return isFlag ? Coercion.FLAG.of(value) : stored.asDeclared(value);
     }
 
     static Scalar formed(Scalar value, SqlType type) {

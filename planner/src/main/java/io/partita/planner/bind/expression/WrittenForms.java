@@ -109,6 +109,19 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
         return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect(attribute, isTime)).of(value);
     }
 
+    /** The sampled forms of the declared timestamps in the primary key of a document table. */
+    public Map<String, AttributeValue> ofKey() {
+        Map<String, AttributeValue> examples = new HashMap<>();
+        if (!table.isSqlTable()
+                && table.entity() == null
+                && binding.options().dialect().isSql()) {
+            table.primaryKey().stream()
+                    .filter(table::isTimestamp)
+                    .forEach(name -> examples.compute(name, (same, none) -> sampled(name)));
+        }
+        return examples;
+    }
+
     private @Nullable AttributeValue sampled(String attribute) {
         return binding.catalog().samples().forms(table).examples().get(attribute);
     }

@@ -19,6 +19,7 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +131,7 @@ final class GroupBinder {
         }
         if (call.over().isPresent()) {
             requireAllowed(Allowed.AGGREGATES_AND_WINDOWS, WINDOW, call);
-            return windowBinder.bind(call, named);
+            return expressions.coercion().outsideCondition(() -> windowBinder.bind(call, named));
         }
         if (!named.isAggregate()) {
             throw BindingRefusals.invalid(
@@ -204,7 +206,8 @@ final class GroupBinder {
     private Scalar aggregate(FunctionCall written, AggregateFunction function) {
         FunctionCall call = OrderedSetBinder.binds(function) ? OrderedSetBinder.rewritten(written, function) : written;
         Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
-        AggregateCall bound = scope.owners(owners, () -> call(call, function));
+        AggregateCall bound =
+                scope.owners(owners, () -> expressions.coercion().outsideCondition(() -> call(call, function)));
         boolean isOwn = owners.isEmpty()
                 || owners.contains(RelationScope.Owner.THIS)
                 || (owners.contains(RelationScope.Owner.EITHER) && allowed != Allowed.NOTHING);
@@ -379,7 +382,7 @@ final class GroupBinder {
             return scalar;
         }
         PlanningWork.checkRunning();
-        int key = keys.indexOf(expressions.groupKey(scalar));
+        int key = placeOf(expressions.groupKey(scalar));
         if (key >= 0 && expressions.equalsByLength(scalar)) {
             return interval(scalar, key);
         }
@@ -408,6 +411,20 @@ final class GroupBinder {
             return new Scalar.Call(call.function(), operandsOfGroup(call.operands()));
         }
         return scalar instanceof Scalar.Column column ? subqueryOfGroup(column) : scalar;
+    }
+
+    /** The place of a key, or -1. Within a condition, the same expression converts its operands without failing. */
+    private int placeOf(Scalar key) {
+        if (keys.contains(key) || !(key instanceof Scalar.Call call)) {
+            return keys.indexOf(key);
+        }
+        Scalar bare = StoredValue.withoutNumberReadings(call);
+        return IntStream.range(0, keys.size())
+                .filter(place -> keys.get(place) instanceof Scalar.Call other
+                        && other.function().equals(call.function())
+                        && StoredValue.withoutNumberReadings(other).equals(bare))
+                .findFirst()
+                .orElse(-1);
     }
 
     /** The key of a group of intervals is their length. The group shows one of them, unless its grouping set leaves the key out. */

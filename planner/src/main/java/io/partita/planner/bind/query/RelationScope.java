@@ -362,7 +362,42 @@ final class RelationScope implements Scope {
         if (found != null) {
             resolved.add(Owner.THIS);
         }
-        return found == null && outer != null ? ofOuter(outer.find(path), path) : found;
+        if (found != null || outer == null) {
+            return found;
+        }
+        Scalar ofOuter = ofOuter(outer.find(path), path);
+        if (ofOuter != null && outer.nearest(path.root()).isEmpty()) {
+            refuseRival(path, null);
+        }
+        return ofOuter;
+    }
+
+    /**
+     * Refuses a name that was found elsewhere, if an item of one of these tables may have it although the sample does not.
+     *
+     * @param owner the source of this query that has the name, or null for one of a query around
+     */
+    private void refuseRival(PathExpression path, @Nullable FromSource owner) {
+        for (FromSource source : binding.views().isEmpty() ? sources : List.<FromSource>of()) {
+            if (!source.equals(owner)
+                    && source instanceof FromSource.OfTable table
+                    && table.scope().view() == null
+                    && names.mayHaveUnsampled(table.scope().table())) {
+                String name = path.root().text();
+                String other = Optional.ofNullable(owner)
+                        .or(() -> visible()
+                                .filter(each -> each.sampled(path.root()).isPresent())
+                                .findFirst())
+                        .map(each -> each.name().text())
+                        .orElse("…");
+                throw new QueryException(
+                        QueryErrorCode.AMBIGUOUS_NAME,
+                        name + " can mean " + other + "." + name + ", or "
+                                + source.name().text() + "." + name
+                                + " of the items outside its sample; write the one that is meant",
+                        path.position());
+            }
+        }
     }
 
     private @Nullable Scalar ofGroup(PathExpression path) {
@@ -553,6 +588,8 @@ final class RelationScope implements Scope {
         }
         if (owners.size() > 1) {
             throw ambiguous(path, owners);
+        } else if (owners.size() == 1 && names.isAssigned(path.root().text())) {
+            refuseRival(path, owners.get(0));
         }
         return owners.isEmpty()
                 ? member(path, place -> place.knownShape(binding))

@@ -10,6 +10,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.NestedBinder;
 import io.partita.planner.bind.expression.RowPredicates;
+import io.partita.planner.bind.expression.StoredQuantifiers;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
@@ -70,7 +71,10 @@ final class SubqueryBinder {
 
     /** {@code ARRAY(SELECT ..)}. */
     private Scalar array(Expression.ScalarSubquery subquery) {
-        BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
+        return array(query(subquery.query(), 1, subquery.position()), subquery);
+    }
+
+    private Scalar array(BoundRelation.Query bound, Expression subquery) {
         ColumnDescription column = bound.columns().get(0).inItsForm();
         BoundField rows = new BoundField.Rows(bound.relation());
         return ArrayOperator.OF_ROWS.of(scope.field(
@@ -107,6 +111,11 @@ final class SubqueryBinder {
                 .requireRelated(quantified.left(), operand, query.columns().get(0));
         boolean asksOrder = quantified.operator() != Expression.ComparisonOperator.EQUAL
                 && quantified.operator() != Expression.ComparisonOperator.NOT_EQUAL;
+        if (asksOrder
+                && new StoredQuantifiers(expressions)
+                        .needsEachPair(operand, query.columns().get(0))) {
+            return StoredQuantifiers.ofArray(operand, quantified, array(query, quantified));
+        }
         TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
                 expressions.types().enums().ordered(operand, query),
                 () -> expressions.compared().withQuery(List.of(quantified.left()), List.of(operand), query, asksOrder));

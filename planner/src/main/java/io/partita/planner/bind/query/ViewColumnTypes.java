@@ -45,7 +45,11 @@ final class ViewColumnTypes {
     void add(ViewRules.Typed rule) {
         TypeName name = ResolvedType.unquoted(rule.type());
         SqlType type = TypeNames.find(name.name());
-        if (view.isOpen()) {
+        if (type == SqlType.ANY
+                && (view.isOpen() || view.outputs().find(rule.column()).isEmpty())) {
+            // An attribute that is no column is shown as it is stored anyway.
+            return;
+        } else if (view.isOpen()) {
             throw BindingRefusals.invalid(
                     "a type is for a column of the view; list the columns in the place of *", rule.position());
         } else if (type == null

@@ -71,7 +71,10 @@ final class AssignedValueBinder {
                 name,
                 isExpiry ? SqlType.NUMBER : shown,
                 isExpiry ? StoredForm.Origin.EXPIRY : origin,
-                new WrittenForms(binding, table).leavesOutNull());
+                new WrittenForms(binding, table).leavesOutNull(),
+                shown == SqlType.NUMBER && table.column(name).isEmpty()
+                        ? binding.catalog().samples().forms(table).examples().get(name)
+                        : null);
     }
 
     private static boolean expiresBy(Binding binding, SqlTable table, String attribute) {

@@ -2,6 +2,7 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
@@ -25,6 +26,7 @@ import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedColumn;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
@@ -267,6 +269,32 @@ final class AssignmentBinder {
                                 binding.text().startsWith("[", step.position().offset()));
     }
 
+    /** The constants of COALESCE fill an empty cell, so they take the type that the sample shows for an undeclared attribute. */
+    private Scalar withDefaultsAsShown(Path path, Expression written, Scalar value) {
+        if (!(value instanceof Scalar.Call call)
+                || call.function() != ScalarFunctions.COALESCE
+                || !(written instanceof FunctionCall function)
+                || function.arguments().size() != call.operands().size()
+                || table.isSqlTable()
+                || table.column(path.attribute()).isPresent()) {
+            return value;
+        }
+        List<Scalar> operands = new ArrayList<>();
+        for (Scalar operand : call.operands()) {
+            SqlType type = expressions.types().of(operand);
+            StoredForm form =
+                    form(path, AssignedValueBinder.origin(function.arguments().get(operands.size()), type));
+            boolean mayBeText = type.stored() == null || type.stored() == AttributeType.S;
+            operands.add(
+                    !operand.isConstant() || !mayBeText
+                            ? operand
+                            : form.showsOtherThanText()
+                                    ? new Scalar.Call(form, List.of(operand))
+                                    : forms.of(path.attribute(), operand, type, false));
+        }
+        return new Scalar.Call(call.function(), operands);
+    }
+
     private Assignment set(Path path, Expression written, ExpressionBinder binder) {
         ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
         Scalar spelt = AssignedValueBinder.asSpelt(binder, written, column);
@@ -288,7 +316,11 @@ final class AssignmentBinder {
         if (path.isTopLevel()) {
             // A cast alone converts the attribute on purpose.
             boolean isConverted = written instanceof Expression.Cast && type == SqlType.JSON;
-            value = forms.of(path.attribute(), value, isConverted ? SqlType.ANY : type, true);
+            value = forms.of(
+                    path.attribute(),
+                    withDefaultsAsShown(path, written, value),
+                    isConverted ? SqlType.ANY : type,
+                    true);
         } else if (typeOf(path) != null) {
             value = forms.ofTyped(path.toString(), typeOf(path), value, true);
         }

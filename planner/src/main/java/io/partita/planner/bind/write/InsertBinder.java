@@ -157,7 +157,7 @@ public final class InsertBinder {
         WritePlan.Put put = new WritePlan.Put(
                 table,
                 items,
-                rules.keeping(any -> keepsValues),
+                rules.keeping(any -> keepsValues).spelling(keepsValues ? Map.of() : forms.ofKey()),
                 keepsValues
                         ? defaults.without(table.columns().stream()
                                 .filter(Column::isNullable)

@@ -166,7 +166,8 @@ final class InsertQueryBinder {
                 put.items(),
                 ColumnRules.ofCopies(put.table().definition(), attributes, columns)
                         .keeping(name -> attributes.contains(name)
-                                && isDeclaredAlike(columns.get(attributes.indexOf(name)), name)),
+                                && isDeclaredAlike(columns.get(attributes.indexOf(name)), name))
+                        .spelling(new WrittenForms(binding, put.table()).ofKey()),
                 defaults,
                 put.conflict(),
                 put.target(),

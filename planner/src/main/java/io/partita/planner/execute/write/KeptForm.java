@@ -29,15 +29,19 @@ final class KeptForm {
     /** No item satisfies this, so the item comes back with the failure. */
     static final Condition NEEDS_ITEM = new Condition.Or(List.of());
 
+    private static final List<AttributeType> SETS = List.of(AttributeType.SS, AttributeType.NS);
+
     private final Path path;
     private final ColumnRule column;
     private final StoredForm form;
+    private final boolean isComputed;
     private final Arguments arguments;
 
     KeptForm(WritePlan.SetTo set, Arguments arguments) {
         this.path = set.path();
         this.column = Objects.requireNonNull(set.column());
         this.form = Objects.requireNonNull(set.form());
+        this.isComputed = set.value() instanceof WritePlan.Computed;
         this.arguments = arguments;
     }
 
@@ -68,6 +72,8 @@ final class KeptForm {
     private List<Condition> otherForms(AttributeValue value, @Nullable AttributeValue assigned) {
         if (isJsonDocument(value)) {
             return StoredForm.isShownAs(value.type(), path);
+        } else if (mayStandForSet(value)) {
+            return SETS.stream().<Condition>map(type -> new HasType(path, type)).toList();
         } else if (value instanceof StringValue text
                 && (column.stored() == null || isDeclaredDocument() || isTimeForText())) {
             return form.convertsIf(text, path);
@@ -83,7 +89,7 @@ final class KeptForm {
     @Nullable
     AttributeValue following(AttributeValue value, Item item) {
         AttributeValue before = path.in(item);
-        if (isJsonDocument(value) && before != null) {
+        if (before != null && (isJsonDocument(value) || (mayStandForSet(value) && SETS.contains(before.type())))) {
             AttributeValue kept = JsonColumnValue.replacing(value, before);
             return kept == null && !column.isRequired() ? null : column.assign(kept == null ? value : kept, arguments);
         } else if (isTimeForNumber(value) && before instanceof NumberValue) {
@@ -131,6 +137,15 @@ final class KeptForm {
     private boolean isJsonDocument(AttributeValue value) {
         return form.origin() == StoredForm.Origin.JSON
                 && (value.type() == AttributeType.M || value.type() == AttributeType.L);
+    }
+
+    /** An expression such as {@code tags || ARRAY['a']} makes a list of a set. */
+    private boolean mayStandForSet(AttributeValue value) {
+        return isComputed
+                && value.type() == AttributeType.L
+                && column.stored() == null
+                && !column.isOfSqlTable()
+                && form.origin() != StoredForm.Origin.CAST;
     }
 
     private boolean isDeclaredDocument() {

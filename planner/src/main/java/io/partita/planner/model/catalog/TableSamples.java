@@ -267,7 +267,7 @@ public final class TableSamples {
     }
 
     /** Whether the present sample has all items of the table. */
-    boolean isWhole(SqlTable table) {
+    public boolean isWhole(SqlTable table) {
         Sample known = slot(table).sample;
         return known != null && known.extent() == Extent.WHOLE;
     }

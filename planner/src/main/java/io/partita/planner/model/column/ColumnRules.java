@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.form.TimeForm;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
@@ -42,6 +43,8 @@ public final class ColumnRules {
     private final boolean isSqlTable;
     private final Set<String> quoted = new HashSet<>();
     private final Map<String, ColumnDescription> sources = new HashMap<>();
+
+    private final Map<String, AttributeValue> keySpellings = new HashMap<>();
 
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
@@ -102,6 +105,12 @@ public final class ColumnRules {
         if (!isSqlTable) {
             rules.keySet().stream().filter(attributes).forEach(kept::add);
         }
+        return this;
+    }
+
+    /** Lets a timestamp in the primary key take the spelling of an example, so that a row meets the item that an application has written for its time. */
+    public ColumnRules spelling(Map<String, AttributeValue> examples) {
+        keySpellings.putAll(examples);
         return this;
     }
 
@@ -178,6 +187,13 @@ public final class ColumnRules {
                 given = rule.ofColumn(given, sources.get(attribute.getKey()), arguments);
             }
             AttributeValue stored = rule == null ? value : rule.assign(given, arguments);
+            if (rule != null
+                    && !keySpellings.isEmpty()
+                    && stored instanceof AttributeValue.StringValue time
+                    && keySpellings.get(attribute.getKey()) instanceof AttributeValue.StringValue example
+                    && !example.equals(rule.assign(example, arguments))) {
+                stored = TimeForm.respelt(time, example, arguments);
+            }
             if (stored != value) {
                 changed = changed == null ? new HashMap<>(item.attributes()) : changed;
                 if (stored == null) {

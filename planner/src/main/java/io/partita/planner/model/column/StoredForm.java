@@ -36,10 +36,16 @@ import org.jspecify.annotations.Nullable;
  * @param name of the attribute or path, for messages
  * @param shown the declared or sampled type of the column
  * @param leavesOutNull whether assigning NULL removes the attribute
+ * @param example a number in the unit of the times that the sample shows, or null
  */
-public record StoredForm(String name, SqlType shown, Origin origin, boolean leavesOutNull) implements ScalarFunction {
+public record StoredForm(
+        String name,
+        SqlType shown,
+        Origin origin,
+        boolean leavesOutNull,
+        @Nullable AttributeValue example) implements ScalarFunction {
     public StoredForm(String name, SqlType shown, Origin origin) {
-        this(name, shown, origin, false);
+        this(name, shown, origin, false, null);
     }
 
     /** Text with a leading zero or a plus is a code or a phone number. */
@@ -132,6 +138,8 @@ public record StoredForm(String name, SqlType shown, Origin origin, boolean leav
             return document(text, type, known, arguments);
         } else if (known != null && isTime(text) && (isOfTime() || TimeForm.isEvident(text, known))) {
             return required(TimeForm.like(TimeForm.ofKind(text, known, arguments), known, name, arguments), type);
+        } else if (known == null && example != null && isTime(text)) {
+            return TimeForm.like(text, example, name, arguments);
         } else if (origin == Origin.EXPIRY && isTime(text)) {
             return AttributeValue.of(Moments.instant(text, arguments, name).getEpochSecond());
         }

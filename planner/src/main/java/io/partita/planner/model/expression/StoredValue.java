@@ -28,7 +28,9 @@ public enum StoredValue implements ScalarFunction {
     REQUIRED_NUMBER(AttributeType.N, true),
     REQUIRED_BOOLEAN(AttributeType.BOOL, true),
     /** The text of a number becomes that number, and other values stay. A column that is declared as a number is sorted and grouped by it. */
-    NUMBER_IF_FIT(AttributeType.N, false);
+    NUMBER_IF_FIT(AttributeType.N, false),
+    /** The same for a boolean, which a number can stand for too. */
+    BOOLEAN_IF_FIT(AttributeType.BOOL, false);
 
     private static final int LONGEST_SHOWN = 100;
 
@@ -55,9 +57,31 @@ public enum StoredValue implements ScalarFunction {
 
     /** Removes a conversion that leaves the values of a declared type as they are, if a scalar has one. */
     public static Scalar stripForm(Scalar scalar) {
-        return scalar instanceof Scalar.Call call && (call.function() == TEXT || call.function() == NUMBER_IF_FIT)
+        return scalar instanceof Scalar.Call call
+                        && call.function() instanceof StoredValue reading
+                        && reading.keepsUnfit()
                 ? call.operands().get(0)
                 : scalar;
+    }
+
+    /** A call without the conversions to numbers among its operands, at any depth. */
+    public static Scalar withoutNumberReadings(Scalar.Call call) {
+        return new Scalar.Call(
+                call.function(),
+                call.operands().stream().map(StoredValue::unread).toList());
+    }
+
+    private static Scalar unread(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            return scalar;
+        }
+        return call.function() == NUMBER || call.function() == REQUIRED_NUMBER
+                ? unread(call.operands().get(0))
+                : withoutNumberReadings(call);
+    }
+
+    private boolean keepsUnfit() {
+        return this == TEXT || this == NUMBER_IF_FIT || this == BOOLEAN_IF_FIT;
     }
 
     /** Whether it leaves every number as it is. */
@@ -103,7 +127,7 @@ public enum StoredValue implements ScalarFunction {
         if (converted == null && isRequired) {
             throw unfit(operands.get(0), value, type);
         }
-        if (converted != null || this == TEXT || this == NUMBER_IF_FIT) {
+        if (converted != null || keepsUnfit()) {
             return converted == null ? value : converted;
         }
         return this == SEARCHED && value.type() != AttributeType.B
@@ -120,11 +144,14 @@ public enum StoredValue implements ScalarFunction {
                     QueryErrorCode.TYPE_MISMATCH,
                     name + " is " + expected + ", and " + shown(value) + " is none; correct the value");
         }
+        String cure = value instanceof StringValue text && TextReadings.time(text.value()) != null
+                ? "to compute with times, write CAST(" + written(source) + " AS TIMESTAMPTZ)"
+                : "correct it, or pass over such values with TRY_CAST(" + written(source) + " AS "
+                        + SqlType.of(wanted).sqlName() + ")";
         return QueryException.of(
                 QueryErrorCode.TYPE_MISMATCH,
-                name + " has the " + value.type().words() + " " + shown(value) + ", which is not " + expected
-                        + "; correct it, or pass over such values with TRY_CAST(" + written(source) + " AS "
-                        + SqlType.of(wanted).sqlName() + ")",
+                name + " has the " + value.type().words() + " " + shown(value) + ", which is not " + expected + "; "
+                        + cure,
                 new UnfitValue(name, value));
     }
 

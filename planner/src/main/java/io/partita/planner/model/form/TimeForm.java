@@ -198,6 +198,15 @@ public final class TimeForm {
                 : likeExample(new StringValue(time), example, false, "", arguments);
     }
 
+    /** A time in the form of an example of its own kind. An instant beside a local example stays as it is, and so does the reverse. */
+    public static AttributeValue respelt(StringValue time, StringValue example, Arguments arguments) {
+        return isTime(time)
+                        && INSTANT.matcher(time.value()).matches()
+                                == INSTANT.matcher(example.value()).matches()
+                ? likeExample(time, example, false, "", arguments)
+                : time;
+    }
+
     /** Returns an instant as a local time if it replaces one, because the application may be unable to read a zone. */
     public static StringValue ofKind(StringValue time, AttributeValue stored, Arguments arguments) {
         return stored instanceof StringValue text

@@ -9,7 +9,9 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.ArrayText;
 import java.util.Collections;
 import java.util.List;
@@ -178,12 +180,17 @@ final class ArrayFunctions {
             throw new QueryException(
                     QueryErrorCode.INVALID_VALUE, "the operator is one of =, <>, <, <=, >, >=, LIKE and ILIKE");
         }
+        // The rules of a table and the dialect partiql convert nothing.
+        boolean converts = in.arguments().execution() != null;
         Scalar value = new Scalar.Constant(in.value(0));
         List<Scalar> tests = ArrayOperator.leaves(in.value(2)).stream()
                 .map(Scalar.Constant::new)
                 .<Scalar>map(element -> in.text(1).endsWith("LIKE")
-                        ? test.of(value, element, new Scalar.Constant(AttributeValue.of("\\")))
-                        : test.of(value, element))
+                        ? test.of(
+                                converts ? StoredValue.TEXT.of(value) : value,
+                                element,
+                                new Scalar.Constant(AttributeValue.of("\\")))
+                        : test.of(value, converts ? UntypedText.converting(element) : element))
                 .toList();
         return in.evaluate(new Scalar.Call(junction, tests));
     }

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.TextReadings;
 
 /** Numbers, dates and times in the form of a pattern, as PostgreSQL has them. */
 final class Templates {
@@ -14,8 +15,13 @@ final class Templates {
     static AttributeValue filled(Inputs in) {
         String pattern = in.text(1);
         requireLength(pattern);
+        // An application may have stored the number as text.
+        AttributeValue value =
+                in.arguments().execution() != null && in.value(0) instanceof AttributeValue.StringValue text
+                        ? TextReadings.number(text.value())
+                        : in.value(0);
         return CodePoints.of(
-                in.value(0) instanceof NumberValue number
+                value instanceof NumberValue number
                         ? new NumberTemplate(pattern).fill(number.value())
                         : DateTemplate.fill(pattern, in.moment(0)));
     }

@@ -121,6 +121,20 @@ public final class StatementNames {
                 .orElse(SqlType.ANY);
     }
 
+    /** Whether items of a document table may have names that the sample lacks. The plan then depends on that sample. */
+    public boolean mayHaveUnsampled(SqlTable table) {
+        if (table.isSqlTable() || table.isClosed()) {
+            return false;
+        }
+        SqlTable unused = expand(table);
+        return !samples.isWhole(table);
+    }
+
+    /** Whether the statement assigns an undeclared attribute of this name, as far as it is bound. */
+    public boolean isAssigned(String attribute) {
+        return assigned.contains(attribute);
+    }
+
     /** The table with all columns that {@code *} stands for. */
     public SqlTable expand(SqlTable table) {
         incomplete.put(table.name(), table);

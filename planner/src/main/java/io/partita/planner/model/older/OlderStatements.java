@@ -51,7 +51,8 @@ public final class OlderStatements {
                 .findFirst()
                 .map(word -> word.offset() + word.text().length())
                 .map(end -> statement.substring(0, end) + " "
-                        + ViewMarks.query(statement.substring(end).stripLeading()))
+                        + ViewMarks.query(
+                                NumericTimes.unmarked(statement.substring(end).stripLeading())))
                 .orElse(statement);
     }
 }

@@ -26,13 +26,13 @@ public final class ViewMarks {
 
     /** The query that a text of the store means. */
     public static String decode(String stored) {
-        String marked = withPrefix(stored, STORED_POSTGRESQL, RuleText.POSTGRESQL_MARK);
+        String marked = withPrefix(NumericTimes.unmarked(stored), STORED_POSTGRESQL, RuleText.POSTGRESQL_MARK);
         return query(withPrefix(withPrefix(marked, STORED_SECOND, SECOND), STORED_THIRD, THIRD));
     }
 
     /** The text that the store keeps of a query. */
     public static String encode(String query) {
-        String stored = withPrefix(marked(query), RuleText.POSTGRESQL_MARK, STORED_POSTGRESQL);
+        String stored = withPrefix(marked(NumericTimes.marked(query)), RuleText.POSTGRESQL_MARK, STORED_POSTGRESQL);
         return withPrefix(withPrefix(stored, SECOND, STORED_SECOND), THIRD, STORED_THIRD);
     }
 

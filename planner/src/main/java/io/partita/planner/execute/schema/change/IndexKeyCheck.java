@@ -22,6 +22,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.StoredValue;
 import io.partita.planner.model.plan.RowRewrite;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,7 @@ final class IndexKeyCheck {
                     item,
                     "a " + value.type().words() + ", not a "
                             + key.attribute().type().words() + ",",
-                    conversion(key, value.type()));
+                    conversion(key, value));
         } else if (!table.definition().takesAnyIndexKeys()
                 && !IndexKeys.fits(key.index().key(), key.attribute(), value)) {
             String hidden = table.isSqlTable() && !context.catalog().isOnEngine()
@@ -121,18 +122,24 @@ final class IndexKeyCheck {
         }
     }
 
-    private String conversion(NewKey key, AttributeType found) {
+    private String conversion(NewKey key, AttributeValue value) {
+        AttributeType found = value.type();
         String name = RuleText.ofName(key.attribute().name());
         String condition = "TYPEOF(" + name + ") = '" + found + "'";
         AttributeType wanted = key.attribute().type();
         if (wanted == AttributeType.B || (found != AttributeType.S && found != AttributeType.N)) {
             return "first correct the items with " + condition;
         }
+        String otherKey = ". If all items have a " + found.words() + " there, write " + name + " "
+                + found.words().toUpperCase(Locale.ROOT) + " in the key";
+        if (StoredValue.read(value, wanted) == null) {
+            return removal(name, condition + " AND TRY_CAST(" + name + " AS NUMBER) IS NULL")
+                    + ", or correct those values" + otherKey;
+        }
         return "first run UPDATE " + RuleText.ofName(StoredNames.shown(table.name())) + " SET " + name + " = CAST("
                 + name + " AS "
-                + (wanted == AttributeType.N ? "NUMBER" : "VARCHAR") + ") WHERE " + condition + ". If all items have a "
-                + found.words()
-                + " there, write " + name + " " + found.words().toUpperCase(Locale.ROOT) + " in the key";
+                + (wanted == AttributeType.N ? "NUMBER" : "VARCHAR") + ") WHERE " + condition
+                + (wanted == AttributeType.N ? " AND TRY_CAST(" + name + " AS NUMBER) IS NOT NULL" : "") + otherKey;
     }
 
     private String removal(String name, String condition) {

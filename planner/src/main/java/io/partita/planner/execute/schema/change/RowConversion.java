@@ -1,8 +1,10 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.write.IdentityValues;
 import io.partita.planner.execute.write.WriteKeys;
@@ -12,6 +14,8 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -46,12 +50,14 @@ final class RowConversion {
     /** The columns that get values under a name that was not declared. An application may have written that attribute already. */
     private final Set<String> claimed = new TreeSet<>();
 
+    private final Set<String> formerlyGenerated;
     private final KeySchema formerKey;
     private long highest;
 
     RowConversion(RowRewrite rewrite, SqlTable before, SqlTable target, ChangeContext context) {
         this.rewrite = rewrite;
         this.target = target;
+        this.formerlyGenerated = before.rules().declarations().generated().keySet();
         this.formerKey = before.definition().key();
         claimed.addAll(rewrite.renamed().keySet());
         claimed.addAll(rewrite.computed().keySet());
@@ -129,8 +135,30 @@ final class RowConversion {
         Item item = Item.of(converted);
         WriteKeys.require(target, item);
         Item complete = target.rowRules().complete(item);
+        requireGenerated(complete);
         claimed.forEach(column -> requireKept(row, column, complete.get(column)));
         return complete;
+    }
+
+    /** The rules of a table convert no text, so a new generated column would stay empty where an SDK has stored a number as text. */
+    private void requireGenerated(Item row) {
+        target.rowRules().generated().forEach((column, value) -> {
+            if (formerlyGenerated.contains(column) || Truth.isKnown(row.get(column))) {
+                return;
+            }
+            for (String input : ((RowRules.Generating) ((Scalar.Call) value).function()).inputs()) {
+                AttributeValue stored = row.get(input);
+                if (stored instanceof AttributeValue.StringValue
+                        && columns.of(input).stored() == AttributeType.N) {
+                    throw new QueryException(
+                            QueryErrorCode.TYPE_MISMATCH,
+                            column + " has no value where " + input + " = " + ScalarText.of(stored)
+                                    + "; first run UPDATE " + RuleText.ofName(StoredNames.shown(target.name()))
+                                    + " SET %1$s = CAST(%1$s AS NUMBER) WHERE TYPEOF(%1$s) = 'S'"
+                                            .formatted(RuleText.ofName(input)));
+                }
+            }
+        });
     }
 
     /** An expression has no value at all for an operand of another type, which an SDK may have stored. That must not remove the old one. */

@@ -121,14 +121,14 @@ class ViewsAfterChangesTest {
                 "SELECT n FROM sales WHERE EXISTS (SELECT 1 FROM goods WHERE price = 4)",
                 "SELECT new.price FROM CHANGES(goods)"
             })
-    void aViewOfADroppedColumnFailsAlsoWhenItsNameReturns(String query) throws SQLException {
+    void aViewGoesWithAColumnThatItUses(String query) throws SQLException {
         Databases.execute(connection, SHOP);
         run(
                 "CREATE VIEW probe AS " + query,
-                "ALTER TABLE goods DROP COLUMN price",
+                "ALTER TABLE goods DROP COLUMN price CASCADE",
                 "ALTER TABLE goods RENAME COLUMN cents TO price");
 
-        assertThatThrownBy(() -> content("probe")).hasMessageContaining("price of \"goods\", which was dropped");
+        assertThatThrownBy(() -> content("probe")).hasFieldOrPropertyWithValue("SQLState", "42P01");
     }
 
     @Test

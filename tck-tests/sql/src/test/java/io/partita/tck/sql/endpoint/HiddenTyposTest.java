@@ -1,6 +1,7 @@
 package io.partita.tck.sql.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.Answer;
 import java.sql.Connection;
@@ -47,6 +48,26 @@ final class HiddenTyposTest extends DoctoredDatabase {
         Connection connection = amazon(endpoint::forward);
         assertThat(state(() -> run(connection, statement))).isEqualTo("42703");
         assertThat(run(connection, "SELECT email FROM users")).containsExactly("a@x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE FROM users WHERE email IN (SELECT email FROM logs)",
+                "DELETE FROM users u WHERE EXISTS (SELECT 1 FROM logs WHERE email = u.email)",
+                "UPDATE logs SET email = COALESCE(email, 'none') FROM users u WHERE logs.id = 1 AND u.id = 1"
+            })
+    void aNameThatTheSampleLacksMayBelongToItsTable(String statement) throws SQLException {
+        Connection connection = amazon(endpoint::forward);
+        run(connection, "CREATE TABLE logs (id NUMBER PARTITION KEY)");
+        for (int id = 0; id < 1_100; id++) {
+            ForeignItems.put(endpoint.store(), "logs", "id", id);
+        }
+        assertThatThrownBy(() -> run(connection, statement))
+                .hasFieldOrPropertyWithValue("SQLState", "42702")
+                .hasMessageContaining("logs.email");
+        assertThat(run(connection, "SELECT email FROM users JOIN logs ON logs.id = users.id"))
+                .containsExactly("a@x");
     }
 
     @Test

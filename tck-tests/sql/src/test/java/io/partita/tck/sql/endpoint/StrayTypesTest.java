@@ -2,6 +2,7 @@ package io.partita.tck.sql.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders and groups of an attribute that an application has stored as a number in most items, and as text in a few. */
@@ -140,6 +142,103 @@ final class StrayTypesTest extends DoctoredDatabase {
                                 connection,
                                 "DELETE FROM users u WHERE NOT EXISTS (SELECT 1 FROM orders o WHERE o.customer = u.id) RETURNING id"))
                 .containsExactly("2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        n > ALL (SELECT v FROM limits);                        a b
+        n < ANY (SELECT w FROM limits);                        a b
+        n > ANY (ARRAY[6]);                                    a b
+        n = ALL (ARRAY[10]);                                   b
+        n <> ANY (ARRAY[10, 10]);                              a
+        n >= ALL (counts);                                     b
+        n LIKE ANY (ARRAY['7%', 'x%']);                        a
+        at > ANY (ARRAY[TIMESTAMPTZ '2026-01-01 08:30:00Z']);  b
+        TO_CHAR(n, '99') = ' 10';                              b
+        """)
+    void conditionsConvert(String condition, String ids) throws SQLException {
+        Connection connection = connect("//");
+        run(connection, "CREATE TABLE accounts (id STRING PARTITION KEY)");
+        run(connection, "CREATE TABLE limits (id STRING PARTITION KEY)");
+        run(
+                connection,
+                "INSERT INTO accounts VALUE {'id': 'a', 'n': 7, 'counts': [1, '8'], 'at': '2026-01-01T10:00:00+02:00'}");
+        run(
+                connection,
+                "INSERT INTO accounts VALUE {'id': 'b', 'n': '10', 'counts': [9], 'at': '2026-01-01T04:00:00-05:00'}");
+        run(connection, "INSERT INTO limits VALUE {'id': 'x', 'v': 6, 'w': '100'}");
+        assertThat(run(connection, "SELECT id FROM accounts WHERE " + condition))
+                .containsExactlyInAnyOrder(ids.split(" "));
+    }
+
+    @Test
+    void aConditionOnGroupsTakesTheirExpressions() throws SQLException {
+        try (Connection connection = bills("embedded", "'5'")) {
+            assertThat(
+                            run(
+                                    connection,
+                                    "SELECT total * 2, total * 2 > 9, GROUPING(total * 2) FROM bills GROUP BY total * 2 HAVING total * 2 = 10 AND GROUPING(total * 2) = 0 AND COUNT(*) = 2"))
+                    .containsExactly("10|true|0");
+        }
+        try (Connection connection = bills("embedded", "'n/a'")) {
+            assertRefused(connection, "SELECT kind FROM bills GROUP BY kind HAVING SUM(total) > 0");
+        }
+    }
+
+    @Test
+    void aDeclaredBooleanHasTwoGroups() throws SQLException {
+        Connection connection = connect("//");
+        run(connection, "CREATE TABLE flags (id NUMBER PARTITION KEY)");
+        run(
+                connection,
+                "INSERT INTO flags SELECT VALUE f FROM [{'id': 1, 'ok': FALSE}, {'id': 2, 'ok': 'false'}, {'id': 3, 'ok': 1}, {'id': 4, 'ok': 'yes'}] f");
+        run(connection, "ALTER TABLE flags ADD COLUMN ok BOOLEAN");
+        assertThat(run(connection, "SELECT ok, COUNT(*) FROM flags GROUP BY ok ORDER BY ok"))
+                .containsExactly("false|2", "true|2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        q = COALESCE(q, '0');                   TYPEOF(q);    N N
+        exp = COALESCE(exp, CURRENT_TIMESTAMP); TYPEOF(exp);  N N
+        exp = TIMESTAMPTZ '2031-01-01 00:00Z';  exp;          1924992000 1924992000
+        exp = '2031-01-01T00:00:00Z';           exp;          1924992000 1924992000
+        tags = tags || ARRAY['x', 'y'];         SIZE(tags) || TYPEOF(tags); 2SS 2L
+        """)
+    void anAssignmentKeepsTheTypeOfItsAttribute(String assignment, String shown, String values) throws SQLException {
+        Connection connection = connect("//");
+        run(connection, "CREATE TABLE visits (id STRING PARTITION KEY)");
+        run(connection, "INSERT INTO visits VALUE {'id': 'a', 'exp': 1799000000, 'q': 1, 'tags': <<'x'>>}");
+        run(connection, "INSERT INTO visits VALUE {'id': 'b'}");
+        run(connection, "UPDATE visits SET " + assignment);
+        assertThat(run(connection, "SELECT " + shown + " FROM visits ORDER BY id"))
+                .containsExactly(values.split(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-01-02T04:00:00Z", "2026-01-02T04:00:00.000000+0000", "2026-01-01T23:00:00-05:00"})
+    void aNewRowMeetsTheItemOfItsTime(String stored) throws SQLException {
+        Connection connection = connect("//");
+        run(connection, "CREATE TABLE events (pk STRING PARTITION KEY, sk TIMESTAMPTZ SORT KEY)");
+        ForeignItems.put(endpoint.store(), "events", "pk", "d", "sk", stored, "v", 1);
+        String insert = "INSERT INTO events (pk, sk, v) VALUES ('d', '2026-01-02T04:00:00Z', 5)";
+        assertThat(state(() -> run(connection, insert))).isEqualTo("23505");
+        run(connection, insert + " ON CONFLICT (pk, sk) DO UPDATE SET v = 6");
+        run(connection, "UPSERT INTO events (pk, sk, v) SELECT pk, sk, v + 1 FROM events");
+        assertThat(run(connection, "SELECT CAST(sk AS VARCHAR), v FROM events")).containsExactly(stored + "|7");
+    }
+
+    @Test
+    void aGeneratedColumnDoesNotPassOverText() throws SQLException {
+        try (Connection connection = bills("embedded", "'5'")) {
+            run(connection, "ALTER TABLE bills ADD COLUMN total NUMBER");
+            String add = "ALTER TABLE bills ADD COLUMN twice NUMBER GENERATED ALWAYS AS (total * 2) STORED";
+            String message = catchThrowableOfType(SQLException.class, () -> run(connection, add))
+                    .getMessage();
+            run(connection, message.substring(message.indexOf("UPDATE bills"), message.indexOf("'S'") + 3));
+            run(connection, add);
+            assertThat(run(connection, "SELECT twice FROM bills WHERE id = 0")).containsExactly("10");
+        }
     }
 
     @Test

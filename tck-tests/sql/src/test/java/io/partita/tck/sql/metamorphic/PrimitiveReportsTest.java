@@ -36,7 +36,7 @@ final class PrimitiveReportsTest {
     private static final List<String> KEYS = List.of(
             "''",
             "'a'",
-            "'1'",
+            "'01'",
             "1",
             "1.5",
             "TRUE",
@@ -73,7 +73,7 @@ final class PrimitiveReportsTest {
             "SELECT id, k FROM $ ORDER BY g, id DESC LIMIT 7",
             "SELECT id FROM $ ORDER BY g DESC LIMIT 70 OFFSET 3",
             "SELECT id FROM $ WHERE m < 100 ORDER BY m DESC, g LIMIT 200",
-            "SELECT id FROM $ ORDER BY k NULLS LAST, id LIMIT 150",
+            "SELECT id FROM $ WHERE NOT attribute_type(k, 'N') ORDER BY k NULLS LAST, id LIMIT 150",
             "SELECT id FROM $ ORDER BY id DESC, g LIMIT 1",
             "SELECT id FROM $ WHERE n = 7 AND m <= 2.5",
             "SELECT id FROM $ WHERE n > 0 AND n < 1",

@@ -74,8 +74,16 @@ class PushedConversionsTest {
         }
     }
 
-    private static Rows ids(Connection connection, String condition) throws SQLException {
-        return Rows.of(connection, "SELECT id FROM items WHERE " + condition, false)
-                .sorted();
+    /** The rows, or the refusal of text that is no value of the declared type. */
+    private static Object ids(Connection connection, String condition) throws SQLException {
+        try {
+            return Rows.of(connection, "SELECT id FROM items WHERE " + condition, false)
+                    .sorted();
+        } catch (SQLException failure) {
+            if (!failure.getMessage().contains("x is a boolean")) {
+                throw failure;
+            }
+            return failure.getSQLState();
+        }
     }
 }

@@ -76,7 +76,7 @@ class RandomRangesTest {
                 Connection keyed = DriverManager.getConnection(amazon.url() + "&timeZone=Europe/Berlin");
                 Connection reference = DriverManager.getConnection(
                         "jdbc:partita:mem:beside-buckets" + seed + "?timeZone=Europe/Berlin")) {
-            new Comparison(seed, " WITH (ordered = true, writers = 'sql')", keyed, reference).run();
+            new Comparison(seed, " WITH (ordered = true)", keyed, reference).run();
         }
     }
 
@@ -153,7 +153,11 @@ class RandomRangesTest {
 
         Comparison(long seed, String options, Connection keyed, Connection reference) throws SQLException {
             this.random = new RandomRanges(seed);
-            this.definitions = random.withKeys(options);
+            this.definitions = new ArrayList<>(random.withKeys(options));
+            if (keyed.getMetaData().getURL().contains("dynamodb://")) {
+                // Only then do hidden keys serve reads at Amazon.
+                definitions.add(1, "ALTER TABLE " + random.table() + " SET (writers = 'sql')");
+            }
             this.keyed = keyed;
             this.reference = reference;
             for (String definition : definitions) {
