@@ -64,11 +64,12 @@ class MixedHistoriesTest {
             // Without the mark of an older definition, only a strict table takes a ttl beside a foreign key.
             clients.run(
                     "CREATE TABLE " + table
-                            + " (id INT PRIMARY KEY, a INT, b INT, c INT CHECK (c < 4), mail TEXT UNIQUE, boss INT /* document rules */ REFERENCES "
-                            + table + " ON DELETE " + (seed % 3 == 0 ? "SET NULL" : "CASCADE")
-                            + ", ends BIGINT, INDEX abc (a, b, c))" + " WITH (ttl = ends, ordered = "
+                            + " (id INT PRIMARY KEY, a INT, b INT, c INT CHECK (c < 4), mail TEXT UNIQUE, boss INT, ends BIGINT, INDEX abc (a, b, c))"
+                            + " WITH (ttl = ends, ordered = "
                             + ((seed & 2) == 2) + ", unique_indexes = " + ((seed & 4) == 0) + ", constraints = '"
                             + (isStrict ? "always" : "sql") + "')",
+                    "ALTER TABLE " + table + " ADD /* document rules */ FOREIGN KEY (boss) REFERENCES " + table
+                            + " ON DELETE " + (seed % 3 == 0 ? "SET NULL" : "CASCADE"),
                     "CREATE UNIQUE INDEX by_upper ON " + table + " (UPPER(mail))",
                     "CREATE INDEX partly ON " + table + " (b) WHERE c > 1");
             Clients.together(3, client -> {
