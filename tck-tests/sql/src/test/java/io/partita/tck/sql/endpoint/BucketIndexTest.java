@@ -106,7 +106,7 @@ class BucketIndexTest {
         statement.execute(
                 "CREATE TABLE things (id INT PRIMARY KEY, n INT, name VARCHAR(9), INDEX by_n (n) WITH (ordered = true), INDEX by_name (LOWER(name), n) WITH (ordered = true)) WITH (ordered = true, writers = 'sql')");
         statement.execute(
-                "INSERT INTO things SELECT i, CASE WHEN i <= 100 THEN i END, CONCAT('N', i) FROM GENERATE_SERIES(1, 300) s (i)");
+                "INSERT /*+ IN_PARTS */ INTO things SELECT i, CASE WHEN i <= 100 THEN i END, CONCAT('N', i) FROM GENERATE_SERIES(1, 300) s (i)");
 
         assertReads("SELECT id FROM things WHERE n = 70", "70", 1, 1);
         assertReads("SELECT id FROM things WHERE LOWER(name) = 'n7'", "7", 1, 1);

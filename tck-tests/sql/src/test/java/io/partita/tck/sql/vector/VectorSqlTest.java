@@ -301,7 +301,7 @@ class VectorSqlTest {
     void anIndexWithAPartitionKeyServesOnlyQueriesThatNameIt() throws SQLException {
         client.script("""
     CREATE TABLE app (pk STRING PARTITION KEY)
-    INSERT INTO app (pk, org, v) SELECT 'p' || id, tenant, ARRAY[id, 1] FROM items
+    INSERT /*+ IN_PARTS */ INTO app (pk, org, v) SELECT 'p' || id, tenant, ARRAY[id, 1] FROM items
     CREATE INDEX by_org ON app USING hnsw (v vector_cosine_ops, org STRING PARTITION KEY) PROJECTION ALL WITH (dimensions = 2)""");
         String query = "SELECT pk FROM app WHERE org = 't1' ORDER BY v <=> '[0,1]' LIMIT 2";
         assertThat(ids(query)).isEqualTo("p1 p4");
