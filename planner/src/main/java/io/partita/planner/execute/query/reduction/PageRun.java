@@ -19,7 +19,6 @@ import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
 import io.partita.planner.execute.query.operator.joins.PartnerKeys;
 import io.partita.planner.execute.query.operator.tuples.Columns;
-import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
 import io.partita.planner.execute.query.reduction.PagePlan.Computing;
 import io.partita.planner.execute.query.reduction.PagePlan.DistinctRows;
@@ -41,13 +40,11 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a {@link PagePlan}. It takes items until they end or its result is large. For one thread. */
@@ -124,12 +121,10 @@ final class PageRun {
             overBatches = groups::overBatches;
             return groups::add;
         } else if (wanted instanceof FirstRows first) {
-            RowOrder order = new RowOrder(first.terms());
-            RowSorter sorter = new RowSorter(order, first.count(), bound);
-            ending = () ->
-                    Stream.generate(sorter::next).takeWhile(Objects::nonNull).forEach(this::emit);
-            overBatches = expressions -> threshold(first.terms(), sorter, expressions);
-            return row -> sorter.add(order.keys(row, arguments), row);
+            FirstOfPage kept = new FirstOfPage(first, arguments, bound);
+            ending = () -> kept.forEach(this::emit);
+            overBatches = expressions -> threshold(first.terms(), kept.sorter(), expressions);
+            return kept::add;
         } else if (wanted instanceof DistinctRows) {
             Set<TupleKey> seen = new HashSet<>();
             return row -> {

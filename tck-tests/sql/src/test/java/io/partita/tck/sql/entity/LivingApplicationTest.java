@@ -125,8 +125,9 @@ class LivingApplicationTest {
                 "UPDATE " + view + set + " WHERE nr IN (SELECT nr FROM app WHERE nr = " + nr + ")",
                 "MERGE INTO " + view + " v USING (VALUES (" + nr + ")) s (n) ON v.nr = s.n WHEN MATCHED THEN UPDATE"
                         + set,
-                "INSERT INTO " + view + " (owner, nr, " + column + ") VALUES (" + owner + ", " + nr + ", " + value
-                        + ") ON CONFLICT (owner, nr) DO UPDATE SET " + column + " = EXCLUDED." + column));
+                "INSERT INTO " + view + " (owner, nr, placed, " + column + ") VALUES (" + owner + ", " + nr
+                        + ", '2026-01-10T10:00:00.000Z', " + value + ") ON CONFLICT (owner, nr) DO UPDATE SET " + column
+                        + " = EXCLUDED." + column));
         Map<Object, Map<?, ?>> before = items();
         assertThat(client.statement().executeUpdate(write))
                 .as(proposals + "; " + write)

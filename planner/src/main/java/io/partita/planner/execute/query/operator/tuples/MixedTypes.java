@@ -25,6 +25,8 @@ public final class MixedTypes {
 
     private @Nullable AttributeValue[] others;
 
+    private int noted;
+
     /** Returns a check for the keys of one operator, or null if the statement needs none. */
     public static @Nullable MixedTypes of(Execution execution) {
         return execution.checksGroups() ? new MixedTypes(0) : null;
@@ -39,16 +41,23 @@ public final class MixedTypes {
     void checkOrder(int column, Scalar source, @Nullable AttributeValue value) {
         if (others[column] == null && value instanceof NumberValue) {
             others[column] = value;
+            noted++;
         } else if (texts[column] == null
                 && value instanceof StringValue text
                 && TextReadings.number(text.value()) != null) {
             texts[column] = value;
+            noted++;
         }
         AttributeValue text = texts[column];
         AttributeValue number = others[column];
         if (text != null && number != null) {
             throw StoredValue.unordered(source, text, number);
         }
+    }
+
+    /** How many values {@link #checkOrder} has noted. */
+    int noted() {
+        return noted;
     }
 
     /**

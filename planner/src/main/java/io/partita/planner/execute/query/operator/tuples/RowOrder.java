@@ -47,6 +47,11 @@ public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
         return keys;
     }
 
+    /** How often a row has been the first with a number, or with the text of a number, in one of its keys. */
+    public int firstOfKinds() {
+        return types.noted();
+    }
+
     @Override
     public int compare(@Nullable AttributeValue[] left, @Nullable AttributeValue[] right) {
         return compare(left, right, 0);
