@@ -31,7 +31,9 @@ class ElectroDbTest {
     void bothFindTheSameItemsAtTheSameCost() throws Exception {
         PROGRAMS.with("shop.cjs").install("electrodb@3.9.3", "@aws-sdk/client-dynamodb@3.1189.0");
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
-                Client client = new Client("jdbc:partita://" + amazon.address() + "?scanPolicy=reject").script("""
+                Client client = new Client(
+                                "jdbc:partita://" + amazon.address() + "?scanPolicy=reject&consistentReads=false")
+                        .script("""
       CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)
       CREATE INDEX gsi1 ON app (gsi1pk STRING PARTITION KEY, gsi1sk STRING SORT KEY)""")) {
             String endpoint = "http://" + amazon.address();

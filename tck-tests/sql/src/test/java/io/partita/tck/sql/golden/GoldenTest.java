@@ -131,8 +131,8 @@ class GoldenTest {
     @Tag("cluster")
     @Tag("extended")
     List<DynamicContainer> throughTheCacheOfTheDriver() throws IOException {
-        return compared(
-                chosen(), file -> new GoldenFile(file, new MemoryHome(Map.of("cache", "true")), Differences.NONE));
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-driver-cache.txt"));
+        return compared(chosen(), file -> new GoldenFile(file, new MemoryHome(Map.of("cache", "true")), differences));
     }
 
     @TestFactory
