@@ -66,9 +66,12 @@ public final class FunctionBinder {
 
     Scalar bind(FunctionCall call) {
         Scalar drawn = drawn(call);
-        Scalar listed = drawn == null ? new StoredQuantifiers(expressions).ofListed(call) : null;
-        if (drawn != null || listed != null) {
-            return drawn == null ? listed : drawn;
+        if (drawn != null) {
+            return drawn;
+        }
+        Scalar listed = new StoredQuantifiers(expressions).ofListed(call);
+        if (listed != null) {
+            return listed;
         } else if (OverlapBinder.binds(call)) {
             return new OverlapBinder(expressions, call.position()).bind(call.arguments());
         }

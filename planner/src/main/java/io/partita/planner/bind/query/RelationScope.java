@@ -375,13 +375,16 @@ final class RelationScope implements Scope {
     /**
      * Refuses a name that was found elsewhere, if an item of one of these tables may have it although the sample does not.
      *
-     * @param owner the source of this query that has the name, or null for one of a query around
+     * @param owner the source of this query that has the name, or null for one of a query around. In a join, only a table that gets a value under that name is in doubt
      */
     private void refuseRival(PathExpression path, @Nullable FromSource owner) {
         for (FromSource source : binding.views().isEmpty() ? sources : List.<FromSource>of()) {
             if (!source.equals(owner)
                     && source instanceof FromSource.OfTable table
                     && table.scope().view() == null
+                    && (owner == null
+                            || names.isAssigned(
+                                    table.scope().table(), path.root().text()))
                     && names.mayHaveUnsampled(table.scope().table())) {
                 String name = path.root().text();
                 String other = Optional.ofNullable(owner)
@@ -588,7 +591,7 @@ final class RelationScope implements Scope {
         }
         if (owners.size() > 1) {
             throw ambiguous(path, owners);
-        } else if (owners.size() == 1 && names.isAssigned(path.root().text())) {
+        } else if (owners.size() == 1) {
             refuseRival(path, owners.get(0));
         }
         return owners.isEmpty()

@@ -63,6 +63,7 @@ public final class StatementNames {
     private final Set<String> qualifiers = new HashSet<>();
     private final Set<String> assigned = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
+    private final Set<String> writtenTables = new HashSet<>();
     private final Set<String> tableNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<UnsampledName> strayDots = new LinkedHashSet<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
@@ -130,9 +131,9 @@ public final class StatementNames {
         return !samples.isWhole(table);
     }
 
-    /** Whether the statement assigns an undeclared attribute of this name, as far as it is bound. */
-    public boolean isAssigned(String attribute) {
-        return assigned.contains(attribute);
+    /** Whether the statement assigns an undeclared attribute of a table, as far as it is bound. */
+    public boolean isAssigned(SqlTable table, String attribute) {
+        return writtenTables.contains(table.name()) && assigned.contains(attribute);
     }
 
     /** The table with all columns that {@code *} stands for. */
@@ -208,6 +209,7 @@ public final class StatementNames {
         String attribute = known.map(Column::name).orElse(name.text());
         if (use == Use.ASSIGNED || use == Use.REMOVED) {
             (use == Use.ASSIGNED ? assigned : removed).add(attribute);
+            writtenTables.addAll(names(tables));
         }
         tables.forEach(table -> listener.accept(table, attribute));
         return attribute;

@@ -68,6 +68,7 @@ final class HiddenTyposTest extends DoctoredDatabase {
                 .hasMessageContaining("logs.email");
         assertThat(run(connection, "SELECT email FROM users JOIN logs ON logs.id = users.id"))
                 .containsExactly("a@x");
+        run(connection, "UPDATE users SET email = UPPER(email) FROM logs WHERE logs.id = users.id");
     }
 
     @Test
