@@ -257,6 +257,8 @@
                     <exclude>com/google/common/reflect/**</exclude>
                     <exclude>com/google/protobuf/compiler/**</exclude>
                     <exclude>com/google/thirdparty/**</exclude>
+                    <exclude>org/apache/calcite/plan/visualizer/**</exclude>
+                    <exclude>org/apache/calcite/sql/ddl/**</exclude>
                     <exclude>org/apache/commons/codec/language/bm/**</exclude>
                     <exclude>org/apache/hc/client5/http/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/async/**</exclude>
