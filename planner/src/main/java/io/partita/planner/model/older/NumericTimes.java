@@ -36,7 +36,8 @@ final class NumericTimes {
                     || !tokens.get(at - 1).text().equalsIgnoreCase("AS")
                     || !tokens.get(at - 2).text().equalsIgnoreCase("STORED")) {
                 continue;
-            } else if (marks) {
+            }
+            if (marks) {
                 result.insert(offset, MARK);
             } else if (text.startsWith(MARK, offset - MARK.length())) {
                 result.delete(offset - MARK.length(), offset);
