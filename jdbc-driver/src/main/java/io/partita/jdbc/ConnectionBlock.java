@@ -4,18 +4,21 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.statement.Batch;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.block.BlockError;
 import io.partita.session.block.BlockFailure;
 import io.partita.session.block.BlockRun;
 import io.partita.session.block.BlockTarget;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -59,9 +62,19 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
 
     /** A block may write on anything that it has read, so all its reads are those of a write. */
     @Override
-    public PreparedQuery prepare(String sql) throws BlockFailure {
+    public PreparedQuery prepare(String sql, List<DeclaredParameter> declared) throws BlockFailure {
         String text = catalog().hasLaggingIndexes() ? sql + StatementCompiler.PART_OF_WRITE : sql;
-        return translating(() -> connection.prepareStrong(text));
+        return translating(() -> connection.prepareStrong(text, declared));
+    }
+
+    @Override
+    public SessionOptions options() {
+        return connection.options();
+    }
+
+    @Override
+    public ZoneId timeZone() {
+        return connection.timeZone();
     }
 
     @Override
@@ -78,7 +91,7 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
     private <T extends @Nullable Object> T inOwnTransaction(Work<T> work) throws BlockFailure {
         SessionTransactions transactions = connection.transactions();
         try {
-            transactions.execute(prepare("BEGIN"), List.of(), execution);
+            transactions.execute(prepare("BEGIN", List.of()), List.of(), execution);
             T result = work.run();
             transactions.commit();
             return result;

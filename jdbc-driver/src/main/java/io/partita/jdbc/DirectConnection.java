@@ -58,7 +58,7 @@ public final class DirectConnection implements AutoCloseable {
 
     /** Prepares a statement under the options that a supplier gives. It may ask twice. */
     public PreparedQuery prepare(String text, Supplier<SessionOptions> options) {
-        return connection.prepareUnder(options, text);
+        return connection.prepareUnder(options, text, List.of());
     }
 
     /** What the stored names of its tables begin with. */

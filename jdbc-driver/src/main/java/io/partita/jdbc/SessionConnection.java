@@ -22,6 +22,7 @@ import io.partita.jdbc.statement.StatementKind;
 import io.partita.jdbc.value.MemoryBlob;
 import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.TemporaryTables;
@@ -130,10 +131,10 @@ final class SessionConnection extends TransactedConnection {
     }
 
     /** Prepares a statement under the current options. The first CREATE TEMPORARY TABLE gives the connection its schema for them, and so changes those options. */
-    PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text) {
+    PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text, List<DeclaredParameter> declared) {
         TemporaryTables temporary = transactions().temporaryTables();
         temporary.catchUp();
-        PreparedQuery query = new PreparedQuery(this::engine, transactions()::queueFor, text, current.get());
+        PreparedQuery query = new PreparedQuery(this::engine, transactions()::queueFor, text, declared, current.get());
         if (!query.lastPlan().defines()
                 || !temporary.prefix().isEmpty()
                 || TemporaryTables.createdBy(query.lastPlan()).isEmpty()
@@ -142,7 +143,7 @@ final class SessionConnection extends TransactedConnection {
         }
         temporary.open(options);
         apply(transactions().settings().state().current());
-        return new PreparedQuery(this::engine, transactions()::queueFor, text, current.get());
+        return new PreparedQuery(this::engine, transactions()::queueFor, text, declared, current.get());
     }
 
     @Override
@@ -229,13 +230,14 @@ final class SessionConnection extends TransactedConnection {
     }
 
     KeyedQuery prepare(@Nullable String sql, KeyColumns keys) throws SQLException {
-        return prepare(sql, keys, this::options);
+        return prepare(sql, List.of(), keys, this::options);
     }
 
     /** Prepares a statement that reads strongly, whatever the connection says. Its scans may read as many bytes as those of any other. */
-    PreparedQuery prepareStrong(String sql) throws SQLException {
+    PreparedQuery prepareStrong(String sql, List<DeclaredParameter> declared) throws SQLException {
         return prepare(
                         sql,
+                        declared,
                         KeyColumns.NONE,
                         () -> options.consistentReads()
                                 ? options
@@ -243,11 +245,12 @@ final class SessionConnection extends TransactedConnection {
                 .query();
     }
 
-    private KeyedQuery prepare(@Nullable String sql, KeyColumns keys, Supplier<SessionOptions> current)
+    private KeyedQuery prepare(
+            @Nullable String sql, List<DeclaredParameter> declared, KeyColumns keys, Supplier<SessionOptions> current)
             throws SQLException {
         String text = Quoting.requireText(sql);
         try {
-            return KeyedQuery.of(prepareUnder(current, text), keys, engine().catalog());
+            return KeyedQuery.of(prepareUnder(current, text, declared), keys, engine().catalog());
         } catch (RuntimeException failure) {
             throw SqlErrors.in(dialect(), SqlErrors.of(failure));
         } catch (StackOverflowError tooDeep) {

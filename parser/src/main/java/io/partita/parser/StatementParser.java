@@ -8,10 +8,12 @@ import io.partita.parser.internal.Words;
 import io.partita.parser.script.NestedComments;
 import io.partita.parser.script.ScriptReader;
 import io.partita.parser.syntax.BlockStep;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,22 +39,44 @@ public final class StatementParser {
      * @throws SyntaxException if the text is not a statement, too long or nested too deeply
      */
     public static Statement parse(String text) {
-        return parse(text, Spelling.SQL);
+        return parse(text, List.of());
+    }
+
+    /** Parses as {@link #parse(String)} does a statement whose first parameters are declared. */
+    public static Statement parse(String text, List<DeclaredParameter> declared) {
+        return parse(text, Spelling.SQL, declared, path -> {});
     }
 
     /** Parses as {@link #parse} does, but {@code missing} is a name, and unquoted aliases of tables are in lower case. */
     public static Statement parsePostgresql(String text) {
-        return parse(text, Spelling.POSTGRESQL);
+        return parsePostgresql(text, List.of());
+    }
+
+    public static Statement parsePostgresql(String text, List<DeclaredParameter> declared) {
+        return parse(text, Spelling.POSTGRESQL, declared, path -> {});
     }
 
     /** Parses as {@link #parsePostgresql} does, and puts unquoted names in lower case. Paths keep their case, since they may lead into documents. */
     public static Statement parseFolded(String text) {
-        return parse(text, Spelling.FOLDED);
+        return parseFolded(text, List.of());
+    }
+
+    public static Statement parseFolded(String text, List<DeclaredParameter> declared) {
+        return parse(text, Spelling.FOLDED, declared, path -> {});
     }
 
     /** Parses as {@link #parse} does, but without the quotes and the schema of other databases: {@code "public"."i"} is an index. */
     public static Statement parsePartiql(String text) {
-        return parse(text, Spelling.PARTIQL);
+        return parse(text, Spelling.PARTIQL, List.of(), path -> {});
+    }
+
+    /**
+     * Parses the name of a type.
+     *
+     * @throws SyntaxException if it is none
+     */
+    public static TypeName parseType(String text) {
+        return reading(() -> StatementReader.type(text)).at(Position.NONE);
     }
 
     /**
@@ -76,22 +100,20 @@ public final class StatementParser {
         Statement statement = parse(
                 text,
                 isPostgresql ? Spelling.POSTGRESQL : Spelling.SQL,
+                List.of(),
                 path -> paths.put(path.position().offset(), path));
         boolean isDefinition = !(statement instanceof Statement.CreateTableAs)
                 && Set.of("CREATE", "ALTER").contains(new ScriptReader(text).nextWord());
         return isDefinition ? List.of() : List.copyOf(paths.values());
     }
 
-    private static Statement parse(String text, Spelling spelling) {
-        return parse(text, spelling, path -> {});
-    }
-
-    private static Statement parse(String text, Spelling spelling, Consumer<PathExpression> onPath) {
+    private static Statement parse(
+            String text, Spelling spelling, List<DeclaredParameter> declared, Consumer<PathExpression> onPath) {
         if (text.length() > MAX_LENGTH) {
             throw new SyntaxException(
                     "the statement has " + text.length() + " characters; it may have " + MAX_LENGTH, Position.NONE);
         }
-        return reading(() -> StatementReader.read(text, MAX_DEPTH, spelling, onPath));
+        return reading(() -> StatementReader.read(text, MAX_DEPTH, spelling, declared, onPath));
     }
 
     private static <T> T reading(Supplier<T> reader) {

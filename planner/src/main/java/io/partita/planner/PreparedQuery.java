@@ -6,6 +6,7 @@ import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.script.NestedComments;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.compile.CompiledStatement;
 import io.partita.planner.compile.PlanVariants;
 import io.partita.planner.execute.BatchResult;
@@ -61,6 +62,7 @@ public final class PreparedQuery {
     private final String text;
     private final SessionOptions options;
     private final List<String> returned;
+    private final List<DeclaredParameter> declared;
     private Map<Integer, SqlType> times = Map.of();
     private long maxRows;
     private CompiledStatement compiled;
@@ -68,16 +70,28 @@ public final class PreparedQuery {
 
     /** Prepares a statement that follows its connection into a draft and back. */
     public PreparedQuery(
-            Supplier<QueryEngine> engines, TableQueue.@Nullable Waiter waiter, String text, SessionOptions options) {
-        this(engines, waiter, options.dialect().isSql() ? NestedComments.flatten(text) : text, options, List.of());
+            Supplier<QueryEngine> engines,
+            TableQueue.@Nullable Waiter waiter,
+            String text,
+            List<DeclaredParameter> declared,
+            SessionOptions options) {
+        this(
+                engines,
+                waiter,
+                options.dialect().isSql() ? NestedComments.flatten(text) : text,
+                declared,
+                options,
+                List.of());
     }
 
     private PreparedQuery(
             Supplier<QueryEngine> engines,
             TableQueue.@Nullable Waiter waiter,
             String text,
+            List<DeclaredParameter> declared,
             SessionOptions options,
             List<String> returned) {
+        this.declared = declared;
         this.returned = returned;
         this.engines = engines;
         this.waiter = waiter;
@@ -90,7 +104,7 @@ public final class PreparedQuery {
 
     /** The same write as if it ended with RETURNING of these attributes, in either dialect. */
     public PreparedQuery returning(List<String> attributes) {
-        return new PreparedQuery(engines, waiter, text, options, List.copyOf(attributes));
+        return new PreparedQuery(engines, waiter, text, declared, options, List.copyOf(attributes));
     }
 
     private CompiledStatement compile() {
@@ -112,7 +126,8 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compileOnce() {
-        Supplier<CompiledStatement> compiling = () -> engine.compiler().compile(text, times, maxRows, options);
+        Supplier<CompiledStatement> compiling =
+                () -> engine.compiler().compile(text, declared, times, maxRows, options);
         CompiledStatement statement = waiter == null ? compiling.get() : TableQueue.as(waiter, compiling);
         return returned.isEmpty() ? statement : statement.withPlan(withReturned(statement.plan()));
     }
@@ -135,13 +150,18 @@ public final class PreparedQuery {
     }
 
     /** What another query layer needs to prepare the same statement. */
-    public record Source(String text, SessionOptions options, List<String> returned, Map<Integer, SqlType> times) {
+    public record Source(
+            String text,
+            SessionOptions options,
+            List<String> returned,
+            Map<Integer, SqlType> times,
+            List<DeclaredParameter> declared) {
         public Source with(SessionOptions others) {
-            return new Source(text, others, returned, times);
+            return new Source(text, others, returned, times, declared);
         }
 
         public PreparedQuery prepareIn(QueryEngine other) {
-            PreparedQuery query = new PreparedQuery(() -> other, null, text, options, returned);
+            PreparedQuery query = new PreparedQuery(() -> other, null, text, declared, options, returned);
             query.setTimeParameters(times);
             return query;
         }
@@ -172,7 +192,7 @@ public final class PreparedQuery {
     }
 
     public Source source() {
-        return new Source(text, options, returned, times);
+        return new Source(text, options, returned, times, declared);
     }
 
     /** The plan without a look at the catalog. It may be outdated, but it has the right kind. */

@@ -79,9 +79,17 @@ record BlockSqlBuilder(Source source, TokenList tokens, BlockNames names) {
 
     /** The index of the first token outside of parentheses that passes a test, or -1. */
     private int find(ParserRuleContext context, IntPredicate test) {
+        return find(context.start.getTokenIndex(), context.stop, test);
+    }
+
+    private int find(int first, Token last, IntPredicate test) {
         int depth = 0;
-        for (int at = context.start.getTokenIndex(); at <= context.stop.getTokenIndex(); at++) {
-            depth += tokens.type(at) == PartitaLexer.LPAREN ? 1 : tokens.type(at) == PartitaLexer.RPAREN ? -1 : 0;
+        for (int at = first; at <= last.getTokenIndex(); at++) {
+            depth += switch (tokens.type(at)) {
+                case PartitaLexer.LPAREN, PartitaLexer.LBRACKET -> 1;
+                case PartitaLexer.RPAREN, PartitaLexer.RBRACKET -> -1;
+                default -> 0;
+            };
             if (depth == 0 && test.test(at)) {
                 return at;
             }
@@ -95,13 +103,23 @@ record BlockSqlBuilder(Source source, TokenList tokens, BlockNames names) {
         if (dots >= 0 && targets.blockName().size() == 1) {
             return numbers(names.declare(targets.start, false, false), head, tokens.get(dots));
         }
-        boolean isComputed = head.start.getType() == PartitaLexer.EXECUTE;
+        if (head.start.getType() != PartitaLexer.EXECUTE) {
+            return new BlockStep.OverRows(
+                    new Sql(BlockStep.Source.STATEMENT, code(head), List.of(), targets(targets), false));
+        }
+        List<Code> codes = new ArrayList<>();
+        for (int before = head.start.getTokenIndex(); before >= 0; ) {
+            int from = before;
+            int separator = codes.isEmpty() ? PartitaLexer.USING : PartitaLexer.COMMA;
+            before = find(from + 1, head.stop, at -> tokens.type(at) == separator);
+            codes.add(new Code(
+                    text(
+                            end(tokens.get(from)),
+                            before < 0 ? end(head.stop) : tokens.get(before).getStartIndex()),
+                    tokens.get(from).getLine()));
+        }
         return new BlockStep.OverRows(new Sql(
-                isComputed ? BlockStep.Source.COMPUTED : BlockStep.Source.STATEMENT,
-                isComputed ? new Code(text(end(head.start), end(head.stop)), head.start.getLine()) : code(head),
-                List.of(),
-                targets(targets),
-                false));
+                BlockStep.Source.COMPUTED, codes.get(0), codes.subList(1, codes.size()), targets(targets), false));
     }
 
     private BlockStep.Rounds numbers(String name, PartitaParser.GuardContext head, Token firstDot) {

@@ -1,6 +1,8 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression.PathExpression;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The builders of one statement's tree, which call each other as the grammar's rules do. */
@@ -24,7 +26,15 @@ final class Builders {
     private final StatementBuilder statements;
     private final Consumer<PathExpression> onPath;
 
-    Builders(Source source, TokenList tokens, StatementReader.Spelling spelling, Consumer<PathExpression> onPath) {
+    private final List<DeclaredParameter> declared;
+
+    Builders(
+            Source source,
+            TokenList tokens,
+            StatementReader.Spelling spelling,
+            List<DeclaredParameter> declared,
+            Consumer<PathExpression> onPath) {
+        this.declared = declared;
         this.onPath = onPath;
         names = new NameBuilder(
                 source,
@@ -52,6 +62,10 @@ final class Builders {
     PathExpression read(PathExpression path) {
         onPath.accept(path);
         return path;
+    }
+
+    DeclaredParameter declared(int index) {
+        return index < declared.size() ? declared.get(index) : DeclaredParameter.OPEN;
     }
 
     NameBuilder names() {

@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.BinaryLiteral;
 import io.partita.parser.syntax.Expression.BooleanLiteral;
@@ -161,12 +162,18 @@ final class LiteralBuilder {
         return new BinaryLiteral(hex.toLowerCase(Locale.ROOT), source.position(token));
     }
 
-    Parameter parameter(Token token) {
-        return new Parameter(
-                NumberedParameters.isNumbered(token)
-                        ? NumberedParameters.index(token)
-                        : tokens.parameterIndex(token.getTokenIndex()),
-                source.position(token));
+    /** A parameter with a declared type has the tree of a cast, so that it has that type wherever it stands. */
+    Expression parameter(Token token) {
+        int index = NumberedParameters.isNumbered(token)
+                ? NumberedParameters.index(token)
+                : tokens.parameterIndex(token.getTokenIndex());
+        DeclaredParameter declared = builders.declared(index);
+        Position position = source.position(token);
+        Parameter parameter = new Parameter(index, declared, position);
+        return declared.type().isEmpty()
+                ? parameter
+                : new Expression.Cast(
+                        parameter, StatementReader.type(declared.type()).at(position), false, position);
     }
 
     ListLiteral list(PartitaParser.ListContext context) {

@@ -1,7 +1,13 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.DeclaredParameter;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The whole way from text to tree: tokens, checks, grammar, tree. Stateless. */
@@ -21,6 +27,8 @@ public final class StatementReader {
         }
     }
 
+    private static final int TYPE_DEPTH = 10;
+
     private StatementReader() {}
 
     /**
@@ -30,11 +38,16 @@ public final class StatementReader {
      * @throws SyntaxFailure if the text is not a statement
      */
     public static Statement read(String text, int maximumDepth, Spelling spelling) {
-        return read(text, maximumDepth, spelling, path -> {});
+        return read(text, maximumDepth, spelling, List.of(), path -> {});
     }
 
-    /** The same, which reports each path that stands for a value. */
-    public static Statement read(String text, int maximumDepth, Spelling spelling, Consumer<PathExpression> onPath) {
+    /** The same with declared parameters, which may have numbers in any spelling. It reports each path that stands for a value. */
+    public static Statement read(
+            String text,
+            int maximumDepth,
+            Spelling spelling,
+            List<DeclaredParameter> declared,
+            Consumer<PathExpression> onPath) {
         boolean isSql = spelling != Spelling.PARTIQL;
         Source source = new Source(text);
         TokenList written = TokenList.of(source, isSql);
@@ -46,11 +59,16 @@ public final class StatementReader {
         }
         if (spelling.isPostgresql()) {
             written = new ImpliedClauses(ForeignSpellings.withoutDatabase(written)).without();
+        }
+        boolean takesNumbers = spelling.isPostgresql() || !declared.isEmpty();
+        if (takesNumbers) {
             NumberedParameters.read(source, written);
         }
         TokenList tokens = isSql ? ForeignSpellings.reduce(written) : written;
-        if (spelling.isPostgresql()) {
+        if (takesNumbers) {
             NumberedParameters.refuseMixed(source, tokens);
+        }
+        if (spelling.isPostgresql()) {
             ForeignSpellings.readMissingAsName(tokens);
             ForeignSpellings.readJsonObjectAsName(tokens);
         }
@@ -63,8 +81,22 @@ public final class StatementReader {
             tokens = NestedWords.resolve(into == null ? tokens : into.query());
         }
         new TokenScan(source, tokens, maximumDepth).run();
-        Statement statement =
-                new Builders(source, tokens, spelling, onPath).statements().text(Grammar.parse(source, tokens));
+        Statement statement = new Builders(source, tokens, spelling, declared, onPath)
+                .statements()
+                .text(Grammar.parse(source, tokens));
         return into == null ? statement : into.around(statement, spelling == Spelling.FOLDED);
+    }
+
+    /** Reads the name of a type. */
+    public static TypeName type(String text) {
+        if (read("SELECT CAST(NULL AS " + text + "\n)", TYPE_DEPTH, Spelling.SQL)
+                        instanceof Statement.QueryStatement statement
+                && statement.query().body() instanceof Query.Select select
+                && select.items().size() == 1
+                && select.items().get(0) instanceof Query.Output output
+                && output.expression() instanceof Expression.Cast cast) {
+            return cast.type();
+        }
+        throw new SyntaxFailure(text + " is no type", Position.NONE, false);
     }
 }

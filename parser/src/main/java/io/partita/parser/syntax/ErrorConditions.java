@@ -39,6 +39,9 @@ public final class ErrorConditions {
     /** After these classes the statement has to stop, or its transaction is over: a lost connection, a conflict, a cancel, a defect. */
     private static final Pattern FINAL = Pattern.compile("(08|40|57|XX)...|54P02|25P03");
 
+    /** Partita may lack a feature, a function or a spelling that PostgreSQL has, or have a lower limit. 42000 is its refusal of all other forms. */
+    private static final Pattern OF_PARTITA = Pattern.compile("(0A|54)...|42(000|601|883)");
+
     private ErrorConditions() {}
 
     /** Returns the SQLSTATE that a text is or names. */
@@ -51,5 +54,10 @@ public final class ErrorConditions {
     /** Whether a handler may take an error. */
     public static boolean isCatchable(String state) {
         return !FINAL.matcher(state).matches();
+    }
+
+    /** Whether PostgreSQL may have run a statement that has failed with this state. OTHERS would then hide work that was not done. */
+    public static boolean mayBeOfPartita(String state) {
+        return OF_PARTITA.matcher(state).matches();
     }
 }

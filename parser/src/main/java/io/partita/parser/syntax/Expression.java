@@ -74,7 +74,11 @@ public sealed interface Expression extends Node {
     }
 
     /** A {@code ?}; the index counts from 0 in the order of the text. */
-    record Parameter(int index, Position position) implements Expression {}
+    record Parameter(int index, DeclaredParameter declared, Position position) implements Expression {
+        public Parameter(int index, Position position) {
+            this(index, DeclaredParameter.OPEN, position);
+        }
+    }
 
     // ---- names and paths ----
 

@@ -25,6 +25,11 @@ public record TypeName(
         return new TypeName("LIST", List.of(), Optional.of(this), Optional.empty(), position);
     }
 
+    /** The same type at another place. */
+    public TypeName at(Position other) {
+        return new TypeName(name, arguments, element.map(each -> each.at(other)), alias, other);
+    }
+
     public TypeName standingFor(String written) {
         return new TypeName(name, arguments, element, Optional.of(written), position);
     }

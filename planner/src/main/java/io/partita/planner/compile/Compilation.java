@@ -6,6 +6,7 @@ import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.script.MaskedText;
 import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
@@ -19,6 +20,7 @@ import io.partita.planner.bind.definition.TemporaryOption;
 import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.older.OlderStatements;
@@ -48,13 +50,15 @@ final class Compilation {
     private final SessionOptions options;
     private final Statement statement;
     private final boolean isPartOfWrite;
+    private final List<DeclaredParameter> declared;
 
     /**
      * Parses the text.
      *
      * @throws QueryException SYNTAX if it is not a statement
      */
-    Compilation(String marked, SqlCatalog shared, SessionOptions options) {
+    Compilation(String marked, List<DeclaredParameter> declared, SqlCatalog shared, SessionOptions options) {
+        this.declared = declared;
         this.isPartOfWrite = marked.endsWith(StatementCompiler.PART_OF_WRITE);
         String given = isPartOfWrite
                 ? marked.substring(0, marked.length() - StatementCompiler.PART_OF_WRITE.length())
@@ -63,11 +67,11 @@ final class Compilation {
         this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
                 ? LongNames.cut(qualifiers.text(), shared.with(options))
                 : qualifiers.text();
-        Statement written = parse(text, options.dialect());
+        Statement written = parse(text, declared, options.dialect());
         this.options = hasDocumentRules(written) ? options.withDocumentRules(true) : options;
         this.catalog = shared.with(options).qualified(TemporaryOption.marking(written, qualifiers));
         this.statement = options.dialect().has(Meaning.POSTGRESQL_NAMES) && SqlDefinitions.include(written, catalog)
-                ? StatementParser.parseFolded(text)
+                ? StatementParser.parseFolded(text, declared)
                 : written;
     }
 
@@ -98,20 +102,21 @@ final class Compilation {
         return qualifiers;
     }
 
-    private static Statement parse(String text, SessionOptions.Dialect dialect) {
+    private static Statement parse(String text, List<DeclaredParameter> declared, SessionOptions.Dialect dialect) {
         try {
             return switch (dialect) {
-                case SQL -> StatementParser.parse(text);
-                case POSTGRESQL -> StatementParser.parsePostgresql(text);
+                case SQL -> StatementParser.parse(text, declared);
+                case POSTGRESQL -> StatementParser.parsePostgresql(text, declared);
                 case PARTIQL -> StatementParser.parsePartiql(text);
             };
         } catch (SyntaxException malformed) {
             throw QueryException.of(
-                    malformed.isUnsupported() && dialect.has(Meaning.UNSUPPORTED_STATE)
-                            ? QueryErrorCode.NOT_SUPPORTED
-                            : QueryErrorCode.SYNTAX,
-                    malformed.getMessage(),
-                    malformed);
+                            malformed.isUnsupported() && dialect.has(Meaning.UNSUPPORTED_STATE)
+                                    ? QueryErrorCode.NOT_SUPPORTED
+                                    : QueryErrorCode.SYNTAX,
+                            malformed.getMessage(),
+                            malformed)
+                    .inHandlers(malformed.isUnsupported() ? HandlerState.UNSUPPORTED : null);
         }
     }
 
@@ -173,6 +178,7 @@ final class Compilation {
      * @param slots the lifted literals, or null if all stand in the plan
      */
     private record Recompilation(
+            List<DeclaredParameter> declared,
             SqlCatalog catalog,
             SessionOptions options,
             Map<Integer, SqlType> times,
@@ -184,7 +190,7 @@ final class Compilation {
             LiftedLiterals lifted =
                     slots == null ? null : new LiftedLiterals(Objects.requireNonNull(ShapeScanner.scan(text)));
             Literals literals = lifted == null ? Literals.FIXED : lifted;
-            Compilation compilation = new Compilation(text, catalog, options);
+            Compilation compilation = new Compilation(text, declared, catalog, options);
             Estimator estimator = new Estimator(literals, basis, compilation.trust());
             Plan plan = compilation.compile(literals, times, taken, estimator).plan();
             if (lifted != null && !lifted.slots().equals(slots)) {
@@ -221,7 +227,10 @@ final class Compilation {
                 binding.definitions(),
                 estimator.dependsOnBasis() && options.dialect().isSql()
                         ? new PlanVariants(
-                                catalog, estimator, plan, new Recompilation(catalog, options, times, taken, slots))
+                                catalog,
+                                estimator,
+                                plan,
+                                new Recompilation(declared, catalog, options, times, taken, slots))
                         : null);
     }
 

@@ -1,6 +1,7 @@
 package io.partita.planner.compile;
 
 import io.partita.parser.StatementParser;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -9,6 +10,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +58,18 @@ public final class StatementCompiler {
      * @param times the parameters, by index from 0, that are dates or timestamps
      * @param maxRows how many rows of a query the caller takes at most, or 0 for all
      */
-    public CompiledStatement compile(String text, Map<Integer, SqlType> times, long maxRows, SessionOptions options) {
-        CompiledStatement forAll =
-                times.isEmpty() ? compile(text, options) : compileExactly(text, times, null, options);
-        return maxRows > 0 && sortsAll(forAll.plan()) ? compileExactly(text, times, maxRows, options) : forAll;
+    public CompiledStatement compile(
+            String text,
+            List<DeclaredParameter> declared,
+            Map<Integer, SqlType> times,
+            long maxRows,
+            SessionOptions options) {
+        CompiledStatement forAll = times.isEmpty() && declared.isEmpty()
+                ? compile(text, options)
+                : compileExactly(text, declared, times, null, options);
+        return maxRows > 0 && sortsAll(forAll.plan())
+                ? compileExactly(text, declared, times, maxRows, options)
+                : forAll;
     }
 
     /** The refusal of a literal with its position, if the binder finds it too. A statement that shares a plan has never been bound itself. */
@@ -68,7 +78,7 @@ public final class StatementCompiler {
             return refusal;
         }
         try {
-            new Compilation(text, catalog, options).compile();
+            new Compilation(text, List.of(), catalog, options).compile();
             return refusal;
         } catch (QueryException ofBinder) {
             return ofBinder.code() == refusal.code() ? ofBinder : refusal;
@@ -86,13 +96,17 @@ public final class StatementCompiler {
 
     /** The plan serves no other literals. */
     private CompiledStatement compileExactly(
-            String text, Map<Integer, SqlType> times, @Nullable Long taken, SessionOptions options) {
+            String text,
+            List<DeclaredParameter> declared,
+            Map<Integer, SqlType> times,
+            @Nullable Long taken,
+            SessionOptions options) {
         // No statement begins with the text of a map.
-        String key = times + " " + taken + " " + text;
+        String key = times + " " + taken + " " + declared + " " + text;
         long version = catalog.version();
         CompiledStatement compiled = cache.find(key, options, version);
         if (compiled == null) {
-            compiled = new Compilation(text, catalog, options).compile(Literals.FIXED, times, taken);
+            compiled = new Compilation(text, declared, catalog, options).compile(Literals.FIXED, times, taken);
             cache.put(key, options, version, compiled);
         }
         return compiled;
@@ -100,7 +114,7 @@ public final class StatementCompiler {
 
     private CompiledStatement compile(
             String text, @Nullable StatementShape shape, SessionOptions options, long version) {
-        Compilation compilation = new Compilation(text, catalog, options);
+        Compilation compilation = new Compilation(text, List.of(), catalog, options);
         if (shape != null && compilation.sharesPlans()) {
             LiftedLiterals literals = new LiftedLiterals(shape);
             CompiledStatement lifted = compilation.compile(literals);

@@ -10,7 +10,7 @@ public enum BlockError {
     /** The block has something that Partita leaves out. */
     NOT_IN_BLOCK("0AP02"),
     SEVERAL_VALUES("21000"),
-    TEXT_TOO_LONG("22001"),
+
     NULL_NOT_ALLOWED("22004"),
     INVALID_VALUE("22023"),
     /** A record is read before it has a row. */

@@ -4,11 +4,15 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.BlockStep;
 import io.partita.parser.syntax.BlockStep.Block;
 import io.partita.parser.syntax.BlockStep.Code;
+import io.partita.planner.bind.definition.VariableType;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.session.block.BlockStatements.Answer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
@@ -23,7 +27,8 @@ public final class BlockRun {
     private final Execution execution;
     private final BlockStatements statements;
     private final Raising raising;
-    private final Variables builtIn = new Variables(null);
+    private final Variables builtIn;
+    private final Map<String, VariableType> builtInTypes = new HashMap<>();
     private @Nullable BlockFailure handled;
     private boolean hasChanged;
 
@@ -36,12 +41,14 @@ public final class BlockRun {
         this.target = target;
         this.execution = execution;
         this.statements = new BlockStatements(target, execution);
+        this.builtIn = new Variables(execution);
         this.raising = new Raising(statements, execution);
     }
 
     /** Runs the block, which takes effect as a whole unless it has a definition that the connection cannot take back. */
     public void run(Plan.RunningBlock plan) throws BlockFailure {
         Block block = plan.block();
+        BlockSyntax.check(block, execution.options().dialect() == SessionOptions.Dialect.POSTGRESQL);
         Optional<Block> refused = target.undoesDefinitions() ? Optional.empty() : UndoNeeds.firstBeyondUndo(block);
         if (refused.isPresent()) {
             throw BlockError.NOT_IN_BLOCK.of(place(refused.get().line())
@@ -52,7 +59,7 @@ public final class BlockRun {
         undoably(List.of(block), () -> placing(block));
     }
 
-    private static String place(int line) {
+    static String place(int line) {
         return "line " + line + " of the block: ";
     }
 
@@ -78,14 +85,24 @@ public final class BlockRun {
     }
 
     private @Nullable BlockStep block(Block block, Variables outer) throws BlockFailure {
+        try (Variables variables = new Variables(outer)) {
+            return within(block, variables);
+        }
+    }
+
+    private @Nullable BlockStep within(Block block, Variables variables) throws BlockFailure {
         statements.moveTo(block.line());
-        Variables variables = new Variables(outer);
         for (BlockStep.Variable declared : block.variables()) {
             statements.moveTo(declared.line());
             BlockValue value = declared.value().isPresent()
                     ? statements.evaluate(declared.value().get(), variables)
                     : BlockValue.NULL;
-            variables.declare(declared.name(), declared.type().orElse(null), declared.isRequired());
+            variables.declare(
+                    declared.name(),
+                    declared.type().isPresent()
+                            ? statements.type(declared.name(), declared.type().get())
+                            : null,
+                    declared.isRequired());
             if (declared.type().isPresent()) {
                 assign(List.of(declared.name()), List.of(value), variables);
             } else if (value.value() != null) {
@@ -104,19 +121,19 @@ public final class BlockRun {
         try {
             return undoably(block.body(), () -> steps(block.body(), variables));
         } catch (BlockFailure failure) {
-            String state = failure.stateInHandlers();
+
             BlockStep.Handler handler = block.handlers().stream()
-                    .filter(each ->
-                            failure.isCatchable() && each.states().stream().anyMatch(state::startsWith))
+                    .filter(each -> each.states().stream().anyMatch(failure::isTakenBy))
                     .findFirst()
                     .orElseThrow(() -> failure);
-            Variables ofHandler = new Variables(variables);
-            ofHandler.declare("sqlstate", BlockValue.of(AttributeValue.of(state), SqlType.STRING));
-            ofHandler.declare(
-                    "sqlerrm", BlockValue.of(AttributeValue.of(String.valueOf(failure.getMessage())), SqlType.STRING));
+
             BlockFailure around = handled;
             handled = failure;
-            try {
+            try (Variables ofHandler = new Variables(variables)) {
+                ofHandler.provide(
+                        "sqlstate", BlockValue.of(AttributeValue.of(failure.stateInHandlers()), SqlType.STRING));
+                ofHandler.provide(
+                        "sqlerrm", BlockValue.of(AttributeValue.of(failure.messageInHandlers()), SqlType.STRING));
                 return steps(handler.body(), ofHandler);
             } finally {
                 handled = around;
@@ -145,7 +162,9 @@ public final class BlockRun {
                 }
             }
         } else if (step instanceof BlockStep.Loop loop) {
-            return loop(loop, new Variables(variables));
+            try (Variables ofLoop = new Variables(variables)) {
+                return loop(loop, ofLoop);
+            }
         } else if (step instanceof BlockStep.Exit exit) {
             return holds(exit.condition(), variables) ? exit : null;
         } else if (step instanceof BlockStep.Assignment assignment) {
@@ -167,9 +186,16 @@ public final class BlockRun {
     private boolean holds(Optional<Code> condition, Variables variables) throws BlockFailure {
         return condition.isEmpty()
                 || AttributeValue.of(true)
-                        .equals(statements
-                                .convert(statements.evaluate(condition.get(), variables), "BOOLEAN")
+                        .equals(convert(statements.evaluate(condition.get(), variables), "condition", "BOOLEAN")
                                 .value());
+    }
+
+    /** Converts to a built-in type. */
+    private BlockValue convert(BlockValue value, String name, String type) throws BlockFailure {
+        if (!builtInTypes.containsKey(name)) {
+            builtInTypes.put(name, statements.type(name, type));
+        }
+        return statements.convert(value, Objects.requireNonNull(builtInTypes.get(name)));
     }
 
     private @Nullable BlockStep loop(BlockStep.Loop loop, Variables variables) throws BlockFailure {
@@ -196,7 +222,7 @@ public final class BlockRun {
         BlockStep jump = repeat(loop, variables, () -> {
             boolean hasNext = rounds.hasNext();
             if (hasNext) {
-                variables.declare(
+                variables.provide(
                         numbers.name(),
                         BlockValue.of(AttributeValue.of(first + sign * stride * rounds.nextLong()), SqlType.INTEGER));
             }
@@ -207,7 +233,7 @@ public final class BlockRun {
     }
 
     private long number(Code bound, Variables variables) throws BlockFailure {
-        if (statements.convert(statements.evaluate(bound, variables), "INTEGER").value()
+        if (convert(statements.evaluate(bound, variables), "bound", "INTEGER").value()
                 instanceof AttributeValue.NumberValue number) {
             return number.value().longValue();
         }
@@ -252,9 +278,10 @@ public final class BlockRun {
 
     private void sql(BlockStep.Sql sql, Variables variables) throws BlockFailure {
         boolean hasTargets = !sql.targets().isEmpty();
-        Answer answer = statements.execute(sql, variables, hasTargets ? 2 : Long.MAX_VALUE, null);
-        hasChanged |= answer.isWrite() || answer.columns().isEmpty();
         boolean isComputed = sql.source() == BlockStep.Source.COMPUTED;
+        Answer answer = statements.execute(sql, variables, hasTargets && !isComputed ? 2 : Long.MAX_VALUE, null);
+        hasChanged |= answer.isWrite() || answer.columns().isEmpty();
+
         if (hasTargets) {
             if (answer.count() > 1 && (sql.isStrict() || (answer.isWrite() && !isComputed))) {
                 throw BlockError.TOO_MANY_ROWS.of("INTO takes one row, and the statement has returned more; use FOR");
@@ -268,7 +295,7 @@ public final class BlockRun {
                     "the rows of this statement go nowhere; add INTO, or write PERFORM for SELECT");
         }
         noteCount(
-                hasTargets ? Math.min(1, answer.count()) : answer.count(),
+                hasTargets && !isComputed ? Math.min(1, answer.count()) : answer.count(),
                 !isComputed && (answer.isWrite() || !answer.columns().isEmpty()));
     }
 
@@ -281,27 +308,34 @@ public final class BlockRun {
     }
 
     private void noteCount(long rows, boolean setsFound) {
-        builtIn.declare(BlockStep.ROW_COUNT, BlockValue.of(AttributeValue.of(rows), SqlType.BIGINT));
+        builtIn.provide(BlockStep.ROW_COUNT, BlockValue.of(AttributeValue.of(rows), SqlType.BIGINT));
         if (setsFound) {
             noteFound(rows > 0);
         }
     }
 
     private void noteFound(boolean isFound) {
-        builtIn.declare(FOUND, BlockValue.of(AttributeValue.of(isFound), SqlType.BOOLEAN));
+        builtIn.provide(FOUND, BlockValue.of(AttributeValue.of(isFound), SqlType.BOOLEAN));
     }
 
     /** As in PostgreSQL, a variable without a column becomes NULL, and a column without a variable is dropped. */
     private void assign(List<String> names, List<BlockValue> row, Variables variables) throws BlockFailure {
         for (int place = 0; place < names.size(); place++) {
-            Variables.Variable variable = Objects.requireNonNull(variables.find(names.get(place)));
-            List<BlockValue> values = variable.type == null
-                    ? row
-                    : List.of(statements.convert(place < row.size() ? row.get(place) : BlockValue.NULL, variable.type));
-            if (variable.isRequired && variable.type != null && values.get(0).value() == null) {
-                throw BlockError.NULL_NOT_ALLOWED.of("the variable " + names.get(place) + " is NOT NULL");
+            String name = names.get(place);
+            Variables.Variable variable = Objects.requireNonNull(variables.find(name));
+            if (variable.isRecord) {
+                variable.set(row);
+                continue;
             }
-            variable.values = values;
+            BlockValue given = place < row.size() ? row.get(place) : BlockValue.NULL;
+            // Of the variables that the block provides, only the counter of a loop can be assigned to.
+            BlockValue value = variable.type == null
+                    ? convert(given, "counter", "INTEGER")
+                    : statements.convert(given, variable.type);
+            if (variable.isRequired && value.value() == null) {
+                throw BlockError.NULL_NOT_ALLOWED.of("the variable " + name + " is NOT NULL");
+            }
+            variable.set(List.of(value));
         }
     }
 }

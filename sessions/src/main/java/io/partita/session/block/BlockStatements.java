@@ -3,14 +3,20 @@ package io.partita.session.block;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.BlockStep;
 import io.partita.parser.syntax.BlockStep.Code;
+import io.partita.planner.bind.definition.VariableType;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.SqlType;
 import io.partita.session.block.VariableParameters.Bound;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -19,12 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Executes the expressions and statements of a block, and knows the line of the last one. For one execution. */
 final class BlockStatements {
     private static final Pattern PLACE = Pattern.compile("line (\\d+), column \\d+: ");
-    private static final Pattern BOUNDED_TEXT = Pattern.compile("(?is)(VAR)?CHAR.*");
-
-    /** A variable of these types keeps the scale of its value. */
-    private static final Pattern ANY_SCALE = Pattern.compile("(?i)NUMERIC|DECIMAL");
-
-    private static final int DIGITS = 38;
 
     private final BlockTarget target;
     private final Execution execution;
@@ -70,27 +70,38 @@ final class BlockStatements {
         return answer.described(answer.first()).get(0);
     }
 
-    /** Converts a value as an assignment does, which cuts no text. */
-    BlockValue convert(BlockValue given, String declared) throws BlockFailure {
-        int scale = given.column().form().scale();
-        String type = scale > 0 && ANY_SCALE.matcher(declared).matches()
-                ? "NUMERIC(" + DIGITS + ", " + scale + ")"
-                : declared;
-        if (type.equalsIgnoreCase(given.type())) {
-            return given;
+    /** Binds the type of a variable. */
+    VariableType type(String name, String written) throws BlockFailure {
+        return explaining(() -> new VariableType(name, written, target.catalog(), target.options()));
+    }
+
+    /** Converts a value as an assignment to a variable does. */
+    BlockValue convert(BlockValue given, VariableType type) throws BlockFailure {
+        BlockValue source =
+                given.value() == null || type.isAssignableFrom(given.column().certainType())
+                        ? given
+                        : BlockValue.of(AttributeValue.of(Objects.requireNonNull(text(given))), SqlType.STRING);
+        AttributeValue value = explaining(() -> execution.inStep(
+                target.options(),
+                target.timeZone(),
+                step -> type.assign(source.value(), source.column(), Arguments.of(List.of(), Instant.EPOCH, step))));
+        return new BlockValue(null, type.describe(source.column()), type.text()).with(value);
+    }
+
+    /** The text of a value in the current time zone, or null for NULL. */
+    @Nullable
+    String text(BlockValue value) {
+        return value.text(target.timeZone());
+    }
+
+    private <T extends @Nullable Object> T explaining(BlockTarget.Work<T> work) throws BlockFailure {
+        try {
+            return work.run();
+        } catch (RuntimeException failure) {
+            throw withoutPlace(target.explain(failure));
+        } catch (BlockFailure failure) {
+            throw withoutPlace(failure);
         }
-        String cast = "SELECT CAST(" + given.placeholder() + " AS " + type + ")";
-        Answer answer =
-                execute(() -> new Bound(target.prepare(cast), Collections.singletonList(given.parameter())), 1, null);
-        BlockValue result = answer.described(answer.first()).get(0);
-        if (given.value() instanceof AttributeValue.StringValue text
-                && result.value() instanceof AttributeValue.StringValue kept
-                && BOUNDED_TEXT.matcher(type).matches()
-                && kept.value().length() < text.value().stripTrailing().length()
-                && text.value().startsWith(kept.value())) {
-            throw BlockError.TEXT_TOO_LONG.of("the text is too long for a variable of the type " + type);
-        }
-        return new BlockValue(result.value(), result.column(), type);
     }
 
     /**
@@ -107,24 +118,28 @@ final class BlockStatements {
                     + sql.code().text();
             return execute(() -> parameters.bind(text, variables), most, rows);
         }
-        List<@Nullable AttributeValue> arguments = new ArrayList<>();
-        for (Code argument : sql.arguments()) {
-            arguments.add(evaluate(argument, variables).parameter());
-        }
-        String text = evaluate(sql.code(), variables).text(execution.timeZone());
-        if (text == null) {
-            throw BlockError.NULL_NOT_ALLOWED.of("the statement of EXECUTE is NULL; test for that first");
-        }
+        MemoryBound memory = variables.bound();
         try {
-            return execute(() -> new Bound(target.prepare(text), arguments), most, rows);
+            String text = text(evaluate(sql.code(), variables));
+            if (text == null) {
+                throw BlockError.NULL_NOT_ALLOWED.of("the statement of EXECUTE is NULL; test for that first");
+            }
+            List<BlockValue> arguments = new ArrayList<>();
+            for (Code argument : sql.arguments()) {
+                BlockValue value = evaluate(argument, variables);
+                memory.add(value.heapSize());
+                arguments.add(value);
+            }
+            return execute(() -> parameters.bindNumbered(text, arguments), most, rows);
         } finally {
+            memory.release();
             line = sql.code().line();
         }
     }
 
     private Answer execute(BlockTarget.Work<Bound> binding, long most, BlockTarget.@Nullable RowQueue rows)
             throws BlockFailure {
-        try {
+        return explaining(() -> {
             execution.checkRunning();
             Bound bound = binding.run();
             Plan plan = bound.query().lastPlan();
@@ -134,12 +149,9 @@ final class BlockStatements {
             }
             return execution.inStep(
                     bound.query().source().options(),
+                    target.timeZone(),
                     step -> answer(target.execute(bound.query(), bound.parameters(), step), plan, most, rows));
-        } catch (RuntimeException failure) {
-            throw withoutPlace(target.explain(failure));
-        } catch (BlockFailure failure) {
-            throw withoutPlace(failure);
-        }
+        });
     }
 
     private Answer answer(Outcome outcome, Plan plan, long most, BlockTarget.@Nullable RowQueue kept)

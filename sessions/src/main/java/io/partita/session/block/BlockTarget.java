@@ -1,10 +1,13 @@
 package io.partita.session.block;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,13 @@ public interface BlockTarget {
     /** A failure of the query layer as the connection reports it. */
     BlockFailure explain(RuntimeException failure);
 
-    PreparedQuery prepare(String sql) throws BlockFailure;
+    PreparedQuery prepare(String sql, List<DeclaredParameter> declared) throws BlockFailure;
+
+    /** The options of the connection, which a statement of the block may have changed. */
+    SessionOptions options();
+
+    /** The same for its time zone. */
+    ZoneId timeZone();
 
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution step) throws BlockFailure;
 

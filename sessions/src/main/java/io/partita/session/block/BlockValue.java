@@ -1,6 +1,9 @@
 package io.partita.session.block;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Numbers;
+import io.partita.parser.syntax.DeclaredParameter;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The value of an expression or a variable.
  *
  * @param column describes it as the query did that gave it
- * @param type to which a statement casts it, or null if the place of its parameter decides, as it does for a quoted literal
+ * @param type which a statement gives it, or null if the place of its parameter decides, as it does for a quoted literal
  */
 record BlockValue(
         @Nullable AttributeValue value,
@@ -63,6 +66,17 @@ record BlockValue(
 
     /** Another value of the same type. */
     BlockValue with(@Nullable AttributeValue other) {
+        if (other instanceof AttributeValue.NumberValue number && column.form().scale() > 0) {
+            // The scale of a product grows with each round of a loop, but a number has no more digits than these.
+            int most = Math.max(
+                    0,
+                    Numbers.MAX_DIGITS
+                            - (number.value().precision() - number.value().scale()));
+            return new BlockValue(
+                    other,
+                    column.withForm(ValueForm.decimal(Math.min(column.form().scale(), most))),
+                    type);
+        }
         return new BlockValue(Truth.isKnown(other) ? other : null, column, type);
     }
 
@@ -76,9 +90,18 @@ record BlockValue(
         };
     }
 
-    /** The SQL that stands for it in a statement. */
-    String placeholder() {
-        return type == null ? "(?)" : "CAST(? AS " + type + ")";
+    /** Declares the parameter that stands for it in a statement. */
+    DeclaredParameter declared(String name) {
+        boolean showsScale =
+                value instanceof AttributeValue.NumberValue && column.type() == SqlType.NUMBER && type != null;
+        return new DeclaredParameter(
+                name,
+                Objects.requireNonNullElse(type, ""),
+                showsScale ? column.form().scale() : 0);
+    }
+
+    long heapSize() {
+        return HeapSize.of(value);
     }
 
     /** JSON travels as text, because a cast would read the content of a JSON string as JSON again. */

@@ -3,6 +3,7 @@ package io.partita.session.block;
 import io.partita.parser.syntax.BlockStep;
 import io.partita.parser.syntax.BlockStep.RaiseOption;
 import io.partita.parser.syntax.ErrorConditions;
+import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.model.session.Execution;
 import java.util.EnumMap;
 import java.util.Map;
@@ -27,7 +28,10 @@ final class Raising {
 
     void raise(BlockStep.Raise raise, Variables variables) throws BlockFailure {
         StringBuilder text = new StringBuilder();
+        MemoryBound memory = variables.bound();
         for (int place = 0; place < raise.format().size(); place++) {
+            // A builder doubles its array, and the message is a copy of it.
+            memory.require(execution.held() + 4L * text.length());
             text.append(place == 0 ? "" : text(raise.arguments().get(place - 1), variables))
                     .append(raise.format().get(place));
         }
@@ -47,13 +51,13 @@ final class Raising {
         String state = ErrorConditions.stateOf(condition)
                 .orElseThrow(() -> BlockError.UNKNOWN_CONDITION.of(
                         "ERRCODE takes a SQLSTATE such as '23505', or a name such as 'unique_violation'"));
-        String message = (raise.format().isEmpty() ? options.getOrDefault(RaiseOption.MESSAGE, condition) : text)
-                + lineOf(RaiseOption.DETAIL, options)
-                + lineOf(RaiseOption.HINT, options);
+        String message =
+                raise.format().isEmpty() ? options.getOrDefault(RaiseOption.MESSAGE, condition) : text.toString();
+        String furtherLines = lineOf(RaiseOption.DETAIL, options) + lineOf(RaiseOption.HINT, options);
         if (raise.level() == BlockStep.Level.EXCEPTION) {
-            throw new BlockFailure(state, state, message, null);
+            throw BlockFailure.raised(state, message, furtherLines);
         } else if (raise.level() != BlockStep.Level.DEBUG && raise.level() != BlockStep.Level.LOG) {
-            send(new Execution.Warning(state, message));
+            send(new Execution.Warning(state, message + furtherLines));
         }
     }
 
@@ -62,8 +66,7 @@ final class Raising {
     }
 
     private String text(BlockStep.Code expression, Variables variables) throws BlockFailure {
-        return Objects.requireNonNullElse(
-                statements.evaluate(expression, variables).text(execution.timeZone()), "<NULL>");
+        return Objects.requireNonNullElse(statements.text(statements.evaluate(expression, variables)), "<NULL>");
     }
 
     private void send(Execution.Warning message) {

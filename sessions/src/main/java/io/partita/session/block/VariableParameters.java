@@ -4,10 +4,10 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -33,7 +33,13 @@ final class VariableParameters {
     /** A statement with the values of its parameters. */
     record Bound(PreparedQuery query, List<@Nullable AttributeValue> parameters) {}
 
-    private record Use(Identifier name, int end, BlockValue value) {}
+    /** @param last the name itself, or that of a field of a record */
+    private record Use(Identifier name, Identifier last, BlockValue value) {
+        /** The uses of one variable or field share a parameter, so that GROUP BY recognizes them. */
+        List<String> identity() {
+            return List.of(name.folded().text(), last.folded().text());
+        }
+    }
 
     VariableParameters(BlockTarget target, Execution execution) {
         this.target = target;
@@ -46,19 +52,53 @@ final class VariableParameters {
             Variables.Variable variable = variables.find(path.root().folded().text());
             if (variable != null) {
                 uses.add(
-                        variable.type == null
-                                ? field(path, variable.values)
-                                : use(path, path.root(), variable.values.get(0)));
+                        variable.isRecord
+                                ? field(path, variable.values())
+                                : new Use(
+                                        path.root(),
+                                        path.root(),
+                                        variable.values().get(0)));
             }
         }
-        String text = replaced(sql, uses);
-        PreparedQuery query = target.prepare(text);
+        Bound bound = bind(sql, uses);
+        String text = bound.query().source().text();
         if (!uses.isEmpty() && !unambiguous.contains(text)) {
-            refuseAmbiguous(sql, HAS_COLUMNS.matcher(sql).find() ? uses : List.of(), query);
+            refuseAmbiguous(sql, HAS_COLUMNS.matcher(sql).find() ? uses : List.of(), bound.query());
             unambiguous.add(text);
         }
+        return bound;
+    }
+
+    /** Prepares the text of EXECUTE, which need not use all values. */
+    Bound bindNumbered(String sql, List<BlockValue> values) throws BlockFailure {
+        PreparedQuery query = target.prepare(
+                sql, values.stream().map(value -> value.declared("")).toList());
         return new Bound(
-                query, uses.stream().map(use -> use.value().parameter()).toList());
+                query,
+                values.stream()
+                        .limit(query.parameters().size())
+                        .map(BlockValue::parameter)
+                        .toList());
+    }
+
+    private Bound bind(String sql, List<Use> uses) throws BlockFailure {
+        Map<List<String>, Integer> numbers = new HashMap<>();
+        List<DeclaredParameter> declared = new ArrayList<>();
+        List<@Nullable AttributeValue> values = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (Use use : uses) {
+            if (numbers.putIfAbsent(use.identity(), numbers.size() + 1) == null) {
+                declared.add(use.value().declared(use.last().folded().text()));
+                values.add(use.value().parameter());
+            }
+            text.append(sql, copied, use.name().position().offset())
+                    .append("($")
+                    .append(numbers.get(use.identity()))
+                    .append(')');
+            copied = use.last().position().offset() + use.last().position().length();
+        }
+        return new Bound(target.prepare(text.append(sql, copied, sql.length()).toString(), declared), values);
     }
 
     private List<PathExpression> paths(String sql) {
@@ -69,11 +109,6 @@ final class VariableParameters {
             // Preparing the statement reports the mistake.
             return List.of();
         }
-    }
-
-    private static Use use(PathExpression path, Identifier last, BlockValue value) {
-        Position at = last.position();
-        return new Use(path.root(), at.offset() + at.length(), value);
     }
 
     private static Use field(PathExpression path, List<BlockValue> row) throws BlockFailure {
@@ -93,20 +128,9 @@ final class VariableParameters {
                         .filter(field ->
                                 !name.quoted() && field.column().label().equalsIgnoreCase(name.text()))
                         .findFirst())
-                .map(field -> use(path, name, field))
+                .map(field -> new Use(path.root(), name, field))
                 .orElseThrow(
                         () -> BlockError.NO_SUCH_COLUMN.of("the record " + record + " has no field " + name.text()));
-    }
-
-    private static String replaced(String sql, List<Use> uses) {
-        StringBuilder text = new StringBuilder();
-        int copied = 0;
-        for (Use use : uses) {
-            text.append(sql, copied, use.name().position().offset())
-                    .append(use.value().placeholder());
-            copied = use.end();
-        }
-        return text.append(sql, copied, sql.length()).toString();
     }
 
     /** {@code WHERE id = id} must not hold for every row. A name is also that of a column if the binder takes it without the variable. */
@@ -115,7 +139,7 @@ final class VariableParameters {
             execution.checkRunning();
             List<Use> others = new ArrayList<>(uses);
             others.remove(use);
-            if (isColumn(replaced(sql, others), query)) {
+            if (isColumn(sql, others, query)) {
                 throw BlockError.AMBIGUOUS_NAME.of(
                         use.name().text()
                                 + " is both a variable and a column here; rename the variable, or put the table before the column");
@@ -123,9 +147,9 @@ final class VariableParameters {
         }
     }
 
-    private boolean isColumn(String text, PreparedQuery withVariable) throws BlockFailure {
+    private boolean isColumn(String sql, List<Use> others, PreparedQuery withVariable) throws BlockFailure {
         try {
-            return target.prepare(text).unknownNames() <= withVariable.unknownNames();
+            return bind(sql, others).query().unknownNames() <= withVariable.unknownNames();
         } catch (BlockFailure refusal) {
             if (refusal.sqlState().matches("(42|22|0A)...")) {
                 return false;

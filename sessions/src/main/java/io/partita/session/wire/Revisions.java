@@ -3,6 +3,7 @@ package io.partita.session.wire;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.table.DatabaseHome;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.BrokenConstraint;
@@ -26,6 +27,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
+import java.util.List;
 
 /**
  * The messages of the revisions that this release speaks. A released revision never changes. A new component, constant or case
@@ -159,7 +161,9 @@ final class Revisions {
                             "query",
                             String.class,
                             query -> ViewMarks.marked((String) query),
-                            marked -> ViewMarks.query((String) marked)));
+                            marked -> ViewMarks.query((String) marked)))
+            .adding(5, PreparedQuery.Source.class, "declared", List.of())
+            .with(DeclaredParameter.class, "name type scale");
 
     /** The values of unknownNames in messages. WARN comes from a driver of 0.6.0, and means AUTO. */
     enum SentNames {

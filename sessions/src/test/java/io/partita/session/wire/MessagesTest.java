@@ -9,6 +9,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.table.DatabaseHome;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.DrawnNumbers;
@@ -62,7 +63,8 @@ class MessagesTest {
                         "SELECT ?",
                         SessionOptions.DEFAULT.withMaxIntermediateBytes(256 << 20),
                         List.of("k"),
-                        Map.of(0, SqlType.DATE)),
+                        Map.of(0, SqlType.DATE),
+                        List.of()),
                 List.of(values),
                 false,
                 new SessionRequest.Settings(
@@ -114,7 +116,8 @@ class MessagesTest {
                             "t" + random.nextInt(80),
                             SessionOptions.DEFAULT.withScanSegments(random.nextInt(80)),
                             List.of("t" + random.nextInt(80)),
-                            Map.of()),
+                            Map.of(),
+                            List.of(new DeclaredParameter("v", "NUMERIC", random.nextInt(9)))),
                     List.of(
                             AttributeValue.of(new byte[random.nextInt(3_000)]),
                             AttributeValue.of(BigDecimal.valueOf(

@@ -13,6 +13,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.limit.PlanningWork;
@@ -308,8 +309,9 @@ public record Binding(
     /** Refuses something that PostgreSQL has. The dialect sql keeps the code with which a release has refused it. */
     public QueryException unsupported(QueryErrorCode released, String message, Position position) {
         return new QueryException(
-                options.dialect().has(Meaning.UNSUPPORTED_STATE) ? QueryErrorCode.NOT_SUPPORTED : released,
-                message,
-                position);
+                        options.dialect().has(Meaning.UNSUPPORTED_STATE) ? QueryErrorCode.NOT_SUPPORTED : released,
+                        message,
+                        position)
+                .inHandlers(HandlerState.UNSUPPORTED);
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
@@ -15,7 +16,17 @@ public final class ColumnLabels {
 
     /** The alias of an item as the dialect reads it. */
     public static Optional<Identifier> alias(Query.Output output, SessionOptions.Dialect dialect) {
-        return dialect.has(Meaning.POSTGRESQL_NAMES) ? PostgresqlLabels.alias(output) : output.alias();
+        return dialect.has(Meaning.POSTGRESQL_NAMES)
+                ? PostgresqlLabels.alias(output)
+                : output.alias().or(() -> ofVariable(output.expression()));
+    }
+
+    private static Optional<Identifier> ofVariable(Expression item) {
+        Expression value = item instanceof Expression.Cast cast ? cast.operand() : item;
+        return value instanceof Expression.Parameter parameter
+                        && !parameter.declared().name().isEmpty()
+                ? Optional.of(new Identifier(parameter.declared().name(), false, item.position()))
+                : Optional.empty();
     }
 
     /** The label of a column of VALUES, counted from 1. */

@@ -220,7 +220,11 @@ public final class ExpressionBinder {
             Expression meant = orArray(path);
             return meant instanceof PathExpression ? path(path) : bind(meant);
         } else if (expression instanceof Expression.Parameter parameter) {
-            return binding.parameters().bind(parameter, false);
+            Scalar argument = binding.parameters().bind(parameter, false);
+            int scale = parameter.declared().scale();
+            return scale == 0
+                    ? argument
+                    : new Scalar.Call(new IdleCast(SqlType.NUMBER, ValueForm.decimal(scale)), List.of(argument));
         } else if (expression instanceof Expression.MissingLiteral) {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call && LongSum.is(call)) {

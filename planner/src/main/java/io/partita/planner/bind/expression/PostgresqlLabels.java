@@ -48,6 +48,8 @@ public final class PostgresqlLabels {
                 }
             }
             return Optional.of(last.folded().text());
+        } else if (expression instanceof Expression.Parameter parameter) {
+            return Optional.of(parameter.declared().name()).filter(name -> !name.isEmpty());
         } else if (expression instanceof Expression.FunctionCall call) {
             return function(call);
         } else if (expression instanceof Expression.Cast cast) {

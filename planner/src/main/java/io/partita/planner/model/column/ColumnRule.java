@@ -285,7 +285,7 @@ public final class ColumnRule {
     }
 
     /** Prepares a value of a query's column. */
-    AttributeValue ofColumn(AttributeValue value, ColumnDescription source, Arguments arguments) {
+    public AttributeValue ofColumn(AttributeValue value, ColumnDescription source, Arguments arguments) {
         if (isSqlText()
                 && (arguments.has(Meaning.POSTGRESQL_TEXT)
                         || (PostgresqlText.isCommon(source) && arguments.hasOnSqlTables(Meaning.POSTGRESQL_TEXT)))

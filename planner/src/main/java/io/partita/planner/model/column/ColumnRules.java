@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What the attributes of a table take from a write: its declared columns, and the keys of the table and its indexes. */
 public final class ColumnRules {
@@ -158,6 +159,11 @@ public final class ColumnRules {
     /** The same in a SQL table. */
     public static ColumnRule ofDeclared(ColumnDefinition column) {
         return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, true, null, null);
+    }
+
+    /** What a variable of a block takes. */
+    public static ColumnRule ofVariable(ColumnDefinition declaration, @Nullable EnumType labels) {
+        return new ColumnRule(declaration, TypeNames.ofColumn(declaration, true), Role.PLAIN, true, null, labels);
     }
 
     /** What an attribute takes. */

@@ -90,7 +90,7 @@ public final class QueryException extends RuntimeException {
     }
 
     /** Notes the SQLSTATE that the handlers of a block get in place of the code's. */
-    public QueryException inHandlers(HandlerState state) {
+    public QueryException inHandlers(@Nullable HandlerState state) {
         handlerState = state;
         return this;
     }

@@ -123,7 +123,7 @@ public final class Execution extends CallLimit {
      *
      * @throws QueryException BUDGET_EXCEEDED if the earlier statements have spent the budget together
      */
-    public <T, E extends Exception> T inStep(SessionOptions own, Step<T, E> statement) throws E {
+    public <T, E extends Exception> T inStep(SessionOptions own, ZoneId zone, Step<T, E> statement) throws E {
         Tally before = tally();
         if (options.maxReadUnits() > 0 && before.consumed().readUnits() > options.maxReadUnits()) {
             throw new QueryException(
@@ -131,7 +131,7 @@ public final class Execution extends CallLimit {
                     "the statements of the block have read more than its budget of " + options.maxReadUnits()
                             + " read units; split the block, or raise maxReadUnits");
         }
-        Execution step = new Execution(own, 0, 0, deadline, timeZone);
+        Execution step = new Execution(own, 0, 0, deadline, zone);
         step.parent = this;
         step.drawn = drawn;
         step.session = session;

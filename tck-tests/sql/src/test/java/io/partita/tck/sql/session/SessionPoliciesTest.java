@@ -278,7 +278,7 @@ class SessionPoliciesTest {
             Messages messages = new Messages(Protocol.newest());
             for (String text : REFUSED) {
                 link.send(messages.of(new SessionRequest.Execute(
-                        new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of()),
+                        new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of(), List.of()),
                         List.of(List.of()),
                         false,
                         new SessionRequest.Settings(0, 0, ZoneId.of("UTC"), DrawnNumbers.Values.NONE, Map.of(), 0),

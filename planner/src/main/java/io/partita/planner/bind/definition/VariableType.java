@@ -1,0 +1,141 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.expression.CommonType;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.Jsonb;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeFamily;
+import io.partita.planner.model.type.ValueForm;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The type of a variable of a block, which takes values as a column of that type in a SQL table does. */
+public final class VariableType {
+    private final String name;
+    private final String text;
+    private final ColumnRule rule;
+    private final ColumnDescription description;
+    private final boolean hasAnyScale;
+
+    /** Checks the first argument against the domain; null for any other type. */
+    private final @Nullable Scalar domainCheck;
+
+    /**
+     * Binds a declaration.
+     *
+     * @throws QueryException if there is no such type
+     */
+    public VariableType(String name, String written, SqlCatalog catalog, SessionOptions options) {
+        this.name = name;
+        this.text = Qualifiers.inAnyDatabase(written);
+        TypeName type = parse(text);
+        Binding binding = new Binding("", catalog, options, new ParameterSlots(), Literals.FIXED);
+        ResolvedType resolved = ResolvedType.of(type, binding);
+        ColumnDefinition declaration = new ColumnBinder(binding)
+                .retyped(new ColumnDefinition(name, AttributeType.NULL, ""), resolved.builtIn());
+        this.rule = ColumnRules.ofVariable(declaration, resolved.user() instanceof EnumType labels ? labels : null);
+        ExpressionBinder expressions = new ExpressionBinder(binding, null);
+        Scalar cast = expressions.bind(
+                new Expression.Cast(new Expression.Parameter(0, Position.NONE), type, false, Position.NONE));
+        this.description = expressions.types().describe(name, cast).inItsForm();
+        this.domainCheck = resolved.user() instanceof Domain ? cast : null;
+        this.hasAnyScale =
+                rule.type() == SqlType.NUMBER && resolved.builtIn().arguments().isEmpty();
+    }
+
+    private static TypeName parse(String text) {
+        try {
+            return StatementParser.parseType(text);
+        } catch (SyntaxException malformed) {
+            throw QueryException.of(
+                    QueryErrorCode.SYNTAX, text + " is no type; name one such as INTEGER or TEXT", malformed);
+        }
+    }
+
+    /** The type as a statement names it. */
+    public String text() {
+        return text;
+    }
+
+    /** Describes the variable while it has a value from a source. A NUMERIC without a declared scale shows that of its source. */
+    public ColumnDescription describe(ColumnDescription source) {
+        return hasAnyScale
+                ? description.withForm(ValueForm.decimal(source.form().scale()))
+                : description;
+    }
+
+    /** Whether it takes values of a type as they are. As in PL/pgSQL, it reads any other value from its text. */
+    public boolean isAssignableFrom(SqlType source) {
+        TypeFamily own = TypeFamily.of(rule.type());
+        return source == SqlType.ANY
+                || rule.type() == SqlType.ANY
+                || (own == null || source == SqlType.JSON
+                        ? CommonType.of(rule.type(), source) != SqlType.ANY || own == TypeFamily.DOCUMENT
+                        : own == TypeFamily.of(source)
+                                || own == TypeFamily.TEXT
+                                || (own == TypeFamily.TIME && source.isTimestamp()));
+    }
+
+    /**
+     * Returns what the variable holds for a value, or null for NULL.
+     *
+     * @throws QueryException if it does not take the value
+     */
+    public @Nullable AttributeValue assign(
+            @Nullable AttributeValue value, ColumnDescription source, Arguments arguments) {
+        AttributeValue held = value == null ? null : converted(value, source, arguments);
+        if (domainCheck != null) {
+            AttributeValue checked =
+                    held != null && rule.type() == SqlType.JSON ? AttributeValue.of(Jsonb.text(held)) : held;
+            AttributeValue unused = domainCheck.evaluate(
+                    Row.EMPTY,
+                    Arguments.of(
+                            Collections.singletonList(checked),
+                            Instant.EPOCH,
+                            Objects.requireNonNull(arguments.execution())));
+        }
+        return held;
+    }
+
+    private @Nullable AttributeValue converted(AttributeValue value, ColumnDescription source, Arguments arguments) {
+        try {
+            AttributeValue given = source.isQuotedFor(rule.type()) ? JsonCoercion.TEXT.apply(value) : value;
+            AttributeValue held = rule.assign(rule.ofColumn(given, source, arguments), arguments);
+            // A column keeps the number that an attribute has for a time.
+            return rule.type().isTemporal() && held instanceof AttributeValue.NumberValue
+                    ? Conversions.convert(held, rule.type(), arguments)
+                    : held;
+        } catch (QueryException unfit) {
+            throw unfit.reworded(String.valueOf(unfit.getMessage()).replace("column \"" + name, "variable \"" + name));
+        }
+    }
+}
