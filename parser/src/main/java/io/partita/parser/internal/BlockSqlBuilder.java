@@ -50,6 +50,10 @@ record BlockSqlBuilder(Source source, TokenList tokens, BlockNames names) {
     }
 
     private Sql statement(ParserRuleContext statement) {
+        if (tokens.isName(statement.start.getTokenIndex(), "ASSERT")) {
+            throw source.unsupported(
+                    statement.start, "ASSERT is not supported; write IF NOT condition THEN RAISE 'text'; END IF");
+        }
         int into = find(
                 statement,
                 at -> tokens.type(at) == PartitaLexer.INTO

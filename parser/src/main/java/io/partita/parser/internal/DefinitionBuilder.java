@@ -264,6 +264,10 @@ final class DefinitionBuilder {
         Position position = source.position(context);
         if (context.TYPE() != null || context.DOMAIN() != null) {
             return new UserTypeBuilder(source, builders).alter(context, position);
+        } else if (context.VIEW() != null && context.SET() != null) {
+            throw source.unsupported(
+                    context.option(0).start,
+                    "a view has no options; it runs with the rights of its reader, and CREATE OR REPLACE VIEW sets WITH CHECK OPTION");
         } else if (context.VIEW() != null) {
             return new Statement.RenameView(ifExists, name, name(context.identifier(1)), position);
         } else if (context.SEQUENCE() != null && context.RENAME() != null) {

@@ -101,7 +101,8 @@ final class UnsupportedStatements {
                     && source.text(tokens.get(at)).equalsIgnoreCase("INHERITS")) {
                 throw source.unsupported(tokens.get(at), INHERITANCE);
             } else if (type == PartitaLexer.EXCLUDE
-                    && next == PartitaLexer.USING
+                    && (next == PartitaLexer.USING
+                            || (next == PartitaLexer.LPAREN && tokens.type(at + 3) == PartitaLexer.WITH))
                     && tokens.type(at - 1) != PartitaLexer.INDEX) {
                 throw source.unsupported(
                         tokens.get(at),

@@ -20,6 +20,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.DrawnOnce;
@@ -81,7 +82,7 @@ public final class ExpressionBinder {
         this.types = new ScalarTypes(scope);
         this.functions = new FunctionBinder(binding, this);
         this.intervals = new IntervalBinder(this, types);
-        this.times = new TimeBinder(functions, types);
+        this.times = new TimeBinder(this, functions, types);
         this.comparison = new TimeComparison(types, stored());
         this.coercion = new OperandCoercion(this, scope);
         this.compared = new ComparedOperands(this, types);
@@ -149,6 +150,10 @@ public final class ExpressionBinder {
 
     public ComparedOperands compared() {
         return compared;
+    }
+
+    WholeRows rows() {
+        return new WholeRows(this, scope);
     }
 
     TextSearchWarnings searches() {
@@ -230,7 +235,10 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.FunctionCall call && LongSum.is(call)) {
             return longSum(call.arguments());
         } else if (expression instanceof Expression.FunctionCall call && NestedForm.of(call) != null) {
-            return new NestedBinder(this, scope).bind(NestedForm.of(call), call);
+            Expression row = binding.has(Meaning.DECLARED_NAMES) ? rows().orStarredRow(call) : call;
+            return row == call ? new NestedBinder(this, scope).bind(NestedForm.of(call), call) : bind(row);
+        } else if (expression instanceof Expression.FunctionCall call && WholeRows.is(call)) {
+            return rows().bind(call);
         } else if (RowPredicates.row(expression) != null) {
             throw refused(RowPredicates.row(expression));
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
@@ -246,10 +254,10 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = new StoredExpressions(binding, scope).switched(call);
             return switched == null
-                    ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, scope).meant(call)))
+                    ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, rows()).meant(call)))
                     : switched;
         } else if (predicates.binds(expression)) {
-            return coercion.withinCondition(() -> predicates.bind(expression));
+            return coercion.withinCondition(() -> predicates.bind(rows().ofColumns(expression)));
         } else if (isCollection(expression)) {
             return collection(expression);
         }
@@ -273,10 +281,17 @@ public final class ExpressionBinder {
 
     /** A function of the session needs no parentheses where its name cannot be that of a column or an attribute. */
     private Scalar path(PathExpression path) {
+        if (scope != null
+                && scope.isOfWrite()
+                && path.root().text().equalsIgnoreCase("EXCLUDED")
+                && rows().orRow(path) != path) {
+            // The inserted row of a SQL table has hidden values too.
+            return bind(rows().orRow(path));
+        }
         try {
             return column(path);
         } catch (QueryException unknown) {
-            Expression row = binding.has(Meaning.DECLARED_NAMES) ? new CallSpellings(binding, scope).orRow(path) : path;
+            Expression row = binding.has(Meaning.DECLARED_NAMES) ? rows().orRow(path) : path;
             if (row != path) {
                 return bind(row);
             }
@@ -303,7 +318,7 @@ public final class ExpressionBinder {
         }
         Scalar value = scope.resolve(path);
         warnOfSubscript(path);
-        return path.steps().isEmpty() ? documents().withAllColumns(value) : value;
+        return path.steps().isEmpty() ? rows().complete(path, value) : value;
     }
 
     /** The list that a path such as {@code ARRAY[1]} means here, or else the expression itself. */
@@ -581,7 +596,9 @@ public final class ExpressionBinder {
         SqlType type = TypeNames.ofCast(cast.type().name());
         if (type == null) {
             throw BindingRefusals.invalid(
-                    "there is no type " + cast.type().name(), cast.type().position());
+                            "there is no type " + cast.type().name(),
+                            cast.type().position())
+                    .inHandlers(HandlerState.UNKNOWN_TYPE);
         }
         if (type == SqlType.INTERVAL && !cast.type().arguments().isEmpty()) {
             throw BindingRefusals.invalid(

@@ -107,6 +107,21 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
+    public Scalar.@Nullable Call row(PathExpression name) {
+        return scope.row(name);
+    }
+
+    @Override
+    public boolean isRow(Identifier name) {
+        return scope.isRow(name);
+    }
+
+    @Override
+    public @Nullable Scalar presence(PathExpression name) {
+        return scope.presence(name);
+    }
+
+    @Override
     public DocumentPlace place(Scalar leaf) {
         return scope.place(leaf);
     }

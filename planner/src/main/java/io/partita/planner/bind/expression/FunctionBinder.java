@@ -226,6 +226,10 @@ public final class FunctionBinder {
     private Scalar nullIfEqual(List<Expression> written, List<Scalar> operands) {
         expressions.suggest(operands.get(0), operands.get(1));
         expressions.suggest(operands.get(1), operands.get(0));
+        Scalar first = expressions.numbers().beside(operands.get(0), operands.get(1));
+        if (!first.equals(operands.get(0))) {
+            return nullIfEqual(written, List.of(first, operands.get(1)));
+        }
         List<Scalar> compared = expressions.compared().of(written, operands);
         return compared.stream().map(UntypedText::strip).toList().equals(operands)
                 ? new Scalar.Call(ScalarFunctions.NULLIF, compared)

@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
@@ -74,7 +75,8 @@ public final class IntervalBinder {
 
     /** Turns the days between two dates into an interval, and returns any other scalar unchanged. */
     static Scalar ofDateDifference(Scalar scalar) {
-        boolean countsDays = scalar instanceof Scalar.Call call
+        Scalar count = IdleCast.is(scalar) ? ((Scalar.Call) scalar).operands().get(0) : scalar;
+        boolean countsDays = count instanceof Scalar.Call call
                 && call.function().symbol().equals("DATEDIFF")
                 && call.operands().get(0).equals(new Scalar.Constant(AttributeValue.of("DAY")));
         return countsDays ? IntervalOperator.TIMES.of(ONE_DAY, scalar) : scalar;

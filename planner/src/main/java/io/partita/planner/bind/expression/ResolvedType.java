@@ -52,7 +52,17 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
             "NUMRANGE",
             "DATERANGE",
             "TSRANGE",
-            "TSTZRANGE");
+            "TSTZRANGE",
+            "INT4MULTIRANGE",
+            "INT8MULTIRANGE",
+            "NUMMULTIRANGE",
+            "DATEMULTIRANGE",
+            "TSMULTIRANGE",
+            "TSTZMULTIRANGE",
+            "MACADDR8",
+            "PG_LSN",
+            "PG_SNAPSHOT",
+            "TXID_SNAPSHOT");
 
     /** A built-in type goes first, unless the name is quoted. So most names cost no request. */
     public static ResolvedType of(TypeName written, Binding binding) {

@@ -8,8 +8,6 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -89,16 +87,20 @@ public record RowText(
 
     /** The text of a row. Any other value stays unchanged. */
     Scalar of(Expression written, Scalar value) {
-        if (scope == null
-                || !expressions.binding().has(Meaning.POSTGRESQL_TEXT)
-                || !(written instanceof PathExpression path)
-                || !path.steps().isEmpty()) {
+        if (scope == null || !expressions.binding().has(Meaning.POSTGRESQL_TEXT)) {
             return value;
         }
-        List<Scalar> fields = columns(path.root(), value)
-                .map(name -> expressions.bind(new PathExpression(
-                        path.root(), List.of(new Expression.NameStep(name, Position.NONE)), path.position())))
-                .toList();
+        Expression.RowValue row = expressions.rows().values(written);
+        if (row != null) {
+            return text(value, expressions.bindAll(row.elements()));
+        }
+        List<Scalar> fields = written instanceof PathExpression path
+                        && path.steps().isEmpty()
+                ? ofView(path.root(), value)
+                        .map(name -> expressions.bind(new PathExpression(
+                                path.root(), List.of(new Expression.NameStep(name, Position.NONE)), path.position())))
+                        .toList()
+                : List.of();
         return fields.isEmpty() ? value : text(value, fields);
     }
 
@@ -122,18 +124,14 @@ public record RowText(
                         .toList());
     }
 
-    private Stream<Identifier> columns(Identifier name, Scalar value) {
-        SqlTable table = scope.tableCalled(name);
-        Stream<String> names = Stream.empty();
-        if (table != null && table.isSqlTable()) {
-            names = table.columns().stream().map(Column::name);
-        } else if (value instanceof Scalar.Call row && row.function() == ScalarFunctions.MAP) {
-            names = IntStream.range(0, row.operands().size() / 2)
-                    .mapToObj(entry -> row.operands().get(2 * entry))
-                    .filter(Scalar.Constant.class::isInstance)
-                    .map(Conversions::name)
-                    .filter(column -> scope.hasColumn(name, new Identifier(column, true, name.position())));
-        }
-        return names.map(column -> new Identifier(column, true, name.position()));
+    /** The columns of a view that a statement reads alone. */
+    private Stream<Identifier> ofView(Identifier name, Scalar value) {
+        return value instanceof Scalar.Call row && row.function() == ScalarFunctions.MAP
+                ? IntStream.range(0, row.operands().size() / 2)
+                        .mapToObj(entry -> row.operands().get(2 * entry))
+                        .filter(Scalar.Constant.class::isInstance)
+                        .map(label -> new Identifier(Conversions.name(label), true, name.position()))
+                        .filter(column -> scope.hasColumn(name, column))
+                : Stream.empty();
     }
 }

@@ -43,6 +43,21 @@ public interface Scope {
         return null;
     }
 
+    /** The names and values of the columns of the derived table or view that a name stands for, as a call of MAP; or null. */
+    default Scalar.@Nullable Call row(PathExpression name) {
+        return null;
+    }
+
+    /** Whether a name is that of such a row, and of no column. */
+    default boolean isRow(Identifier name) {
+        return false;
+    }
+
+    /** What is NULL exactly if an outer join has no row of the source of this name. Null if there always is one. */
+    default @Nullable Scalar presence(PathExpression name) {
+        return null;
+    }
+
     /** What the steps after any expression mean. */
     default Scalar stepInto(Scalar base, List<PathStep> steps) {
         return PathSteps.stepInto(base, steps);

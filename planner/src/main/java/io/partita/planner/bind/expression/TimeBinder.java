@@ -14,6 +14,7 @@ import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -30,10 +31,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What the language says of dates and times otherwise than by calls: units, intervals, EXTRACT, sums of dates. */
 final class TimeBinder {
+    private final ExpressionBinder expressions;
     private final FunctionBinder functions;
     private final ScalarTypes types;
 
-    TimeBinder(FunctionBinder functions, ScalarTypes types) {
+    TimeBinder(ExpressionBinder expressions, FunctionBinder functions, ScalarTypes types) {
+        this.expressions = expressions;
         this.functions = functions;
         this.types = types;
     }
@@ -163,11 +166,11 @@ final class TimeBinder {
             rightType = leftType;
         }
         if (leftType == SqlType.DATE && rightType == SqlType.DATE && minus) {
-            return inDays("DATEDIFF", sum.right(), right, sum.left(), left);
+            return expressions.numbers().asInteger(inDays("DATEDIFF", sum.right(), right, sum.left(), left));
         } else if (leftType == SqlType.DATE && mayBeNumber(rightType)) {
-            return inDays(minus ? "DATE_SUB" : "DATE_ADD", sum.right(), right, sum.left(), left);
+            return inDays(minus ? "DATE_SUB" : "DATE_ADD", sum.right(), days(sum.right(), right), sum.left(), left);
         } else if (mayBeNumber(leftType) && rightType == SqlType.DATE && !minus) {
-            return inDays("DATE_ADD", sum.left(), left, sum.right(), right);
+            return inDays("DATE_ADD", sum.left(), days(sum.left(), left), sum.right(), right);
         } else if (!minus && List.of(leftType, rightType).containsAll(List.of(SqlType.DATE, SqlType.TIME))) {
             boolean isDateFirst = leftType == SqlType.DATE;
             return IntervalOperator.SHIFT_TIMESTAMP.of(
@@ -207,6 +210,14 @@ final class TimeBinder {
             String function, Expression writtenFirst, Scalar first, Expression writtenSecond, Scalar second) {
         Expression days = new StringLiteral("DAY", writtenFirst.position());
         return functions.call(function, List.of(days, writtenFirst, writtenSecond), List.of(unit(days), first, second));
+    }
+
+    /** The days beside a date, which fail if they have a fraction. */
+    private Scalar days(Expression written, Scalar count) {
+        return types.forms().of(count).isWhole()
+                        || expressions.binding().options().hasDocumentRules()
+                ? count
+                : new Scalar.Call(DialectFunction.WHOLE_DAYS, List.of(expressions.number(written, count)));
     }
 
     private static boolean mayBeNumber(SqlType type) {

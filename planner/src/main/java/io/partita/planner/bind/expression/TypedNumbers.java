@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
@@ -187,6 +188,45 @@ public record TypedNumbers(ExpressionBinder expressions) {
         return (own.equals(ValueForm.REAL) ? FloatConversion.REAL_TO_DOUBLE : FloatConversion.to(common)).of(value);
     }
 
+    /** The left operand of a comparison in the type that the operator gives it. Whole numbers of any size, and floats of any size, compare as they are. */
+    Scalar beside(Scalar left, Scalar right) {
+        ValueForm own = applies() ? form(left) : ValueForm.NONE;
+        ValueForm other = form(right);
+        if (expressions.types().of(left).stored() != AttributeType.N || !applies() || own.isFloating()) {
+            return left;
+        } else if (other.isFloating()) {
+            return asDouble(left);
+        }
+        return own.isWhole() && !other.isWhole() && expressions.types().of(right) == SqlType.NUMBER
+                ? widened(left, ValueForm.decimal(0))
+                : left;
+    }
+
+    /** Gives a number the type that holds it and another one, as the value and the default of LAG have. */
+    public Scalar widened(Scalar value, Scalar other) {
+        boolean areNumbers = Stream.of(value, other)
+                .allMatch(each -> expressions.types().of(each).stored() == AttributeType.N);
+        return areNumbers && !form(value).equals(form(other))
+                ? widened(value, form(value).beside(form(other)))
+                : value;
+    }
+
+    private Scalar widened(Scalar value, ValueForm common) {
+        if (common.equals(form(value))
+                || (common.type() == SqlType.NUMBER && !form(value).isWhole())) {
+            return value;
+        }
+        return common.isFloating()
+                ? inCommon(value, form(value), common)
+                : new Scalar.Call(
+                        new IdleCast(common.isWhole() ? common.type() : SqlType.NUMBER, common), List.of(value));
+    }
+
+    /** A count that PostgreSQL gives as an INTEGER. */
+    Scalar asInteger(Scalar count) {
+        return applies() ? new Scalar.Call(new IdleCast(SqlType.INTEGER, ValueForm.INTEGER), List.of(count)) : count;
+    }
+
     /** Converts the values that a call chooses from. */
     Scalar chosen(Scalar.Call choice, List<Integer> places) {
         ValueForm common = applies() && !places.isEmpty() ? form(choice) : ValueForm.NONE;
@@ -311,7 +351,9 @@ public record TypedNumbers(ExpressionBinder expressions) {
     Scalar aggregate(FunctionCall call) {
         AggregateNames.Named named = applies() ? AggregateNames.find(call.name().text()) : null;
         Scalar exact = expressions.aggregate(call);
-        if (named == null || expressions.types().of(exact) != SqlType.NUMBER) {
+        if (named != null && named.function() == RankingFunction.NTILE) {
+            return asInteger(exact);
+        } else if (named == null || expressions.types().of(exact) != SqlType.NUMBER) {
             return exact;
         }
         if (!(named.function() instanceof AggregateFunction function)) {

@@ -193,8 +193,9 @@ final class FromBinder {
         List<ColumnDescription> columns = query.columns();
         List<Integer> all =
                 IntStream.range(0, CatalogViews.shown(query)).boxed().toList();
-        scope.add(new FromSource.OfColumns(name, columns, all, query.star()));
-        return query::relation;
+        FromSource.OfColumns source = new FromSource.OfColumns(name, columns, all, query.star());
+        scope.add(source);
+        return () -> source.marked(query.relation());
     }
 
     // ---- joins ----
@@ -333,6 +334,7 @@ final class FromBinder {
             if (merged != null) {
                 return merged;
             } else if (known.isPresent()) {
+                source.requireOne(known.getAsInt(), name.position());
                 return scope.field(source, known.getAsInt(), new NullLiteral(name.position()));
             }
         }

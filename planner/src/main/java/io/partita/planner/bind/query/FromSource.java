@@ -1,6 +1,7 @@
 package io.partita.planner.bind.query;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.parser.syntax.Identifier;
@@ -16,6 +17,8 @@ import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.function.RowIdentity;
 import io.partita.planner.model.names.OtherAttributes;
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What stands in FROM under one name. Its columns are numbered in the order in which the statement needs them. */
 abstract sealed class FromSource {
+    static final Scalar PRESENT = new Scalar.Constant(AttributeValue.of(true));
+    private static final ColumnDescription MARKER = new ColumnDescription("", SqlType.BOOLEAN, null, null);
+
     private final Identifier name;
     private boolean isOptional;
 
@@ -89,8 +95,14 @@ abstract sealed class FromSource {
 
     /** The hidden column of a source that has a {@link #star}. */
     int otherAttributes() {
-        return width() - 1;
+        throw new IllegalStateException("the source has no star");
     }
+
+    /** Adds a hidden column that no row has NULL in, so that the row which an outer join makes up can be told from one of NULLs. */
+    abstract int marker();
+
+    /** Refuses the name of a column if another column has it too. */
+    void requireOne(int column, Position position) {}
 
     /** What is to be said of a column. */
     abstract ColumnDescription describe(int column);
@@ -194,6 +206,11 @@ abstract sealed class FromSource {
                     new OtherAttributes(expanded().collect(Collectors.toSet())), List.of(new Scalar.WholeItem())));
         }
 
+        @Override
+        int marker() {
+            return column(PRESENT);
+        }
+
         private Stream<String> expanded() {
             return binding.names().expand(table).columns().stream().map(Column::name);
         }
@@ -265,7 +282,16 @@ abstract sealed class FromSource {
 
         /** What is needed of an item. */
         List<Scalar> outputs() {
-            return used.stream().map(view.scalars()::get).toList();
+            return used.stream().map(this::output).toList();
+        }
+
+        private Scalar output(int ofView) {
+            return ofView < view.scalars().size() ? view.scalars().get(ofView) : PRESENT;
+        }
+
+        @Override
+        int marker() {
+            return use(view.scalars().size());
         }
 
         @Override
@@ -281,7 +307,7 @@ abstract sealed class FromSource {
 
         @Override
         DocumentPlace place(int column) {
-            return DocumentPlace.of(view.scalars().get(used.get(column)), scope);
+            return DocumentPlace.of(output(used.get(column)), scope);
         }
 
         @Override
@@ -298,13 +324,13 @@ abstract sealed class FromSource {
 
         @Override
         ColumnDescription describe(int column) {
-            return view.columns().get(used.get(column));
+            return used.get(column) < view.columns().size() ? view.columns().get(used.get(column)) : MARKER;
         }
 
         @Override
         @Nullable
         KeyType keyType(int column) {
-            return scope.keyType(view.scalars().get(used.get(column)));
+            return scope.keyType(output(used.get(column)));
         }
 
         @Override
@@ -322,6 +348,7 @@ abstract sealed class FromSource {
         private final List<ColumnDescription> columns;
         private final List<Integer> shown;
         private final @Nullable OpenStar star;
+        private boolean hasMarker;
 
         /**
          * @param shown which of the columns a star stands for
@@ -342,7 +369,54 @@ abstract sealed class FromSource {
 
         @Override
         int width() {
-            return columns.size() + (star == null ? 0 : 1);
+            return columns.size() + (star == null ? 0 : 1) + (hasMarker ? 1 : 0);
+        }
+
+        @Override
+        int otherAttributes() {
+            return columns.size();
+        }
+
+        @Override
+        int marker() {
+            hasMarker = true;
+            return width() - 1;
+        }
+
+        /** The outputs that its relation needs, of which the marker may be the last. */
+        List<Scalar> outputs(List<Scalar> own, Scalar marker) {
+            return hasMarker ? Stream.concat(own.stream(), Stream.of(marker)).toList() : own;
+        }
+
+        /** The same for the rows of a query. */
+        BoundRelation marked(BoundRelation rows) {
+            return hasMarker
+                    ? new BoundRelation.Block(
+                            rows,
+                            PickedRows.fields(rows),
+                            null,
+                            null,
+                            List.of(),
+                            outputs(PickedRows.range(0, rows.width()), PRESENT),
+                            false,
+                            List.of(),
+                            BoundRelation.Bounds.NONE)
+                    : rows;
+        }
+
+        @Override
+        void requireOne(int column, Position position) {
+            String label = describe(column).label();
+            if (shown.stream()
+                            .filter(place -> columns.get(place).label().equals(label))
+                            .count()
+                    > 1) {
+                throw new QueryException(
+                        QueryErrorCode.AMBIGUOUS_NAME,
+                        (name().text().isEmpty() ? "the subquery" : name().text()) + " has several columns called "
+                                + label + "; give them different names with AS",
+                        position);
+            }
         }
 
         @Override
@@ -363,7 +437,9 @@ abstract sealed class FromSource {
 
         @Override
         ColumnDescription describe(int column) {
-            return column < columns.size() ? columns.get(column) : OpenStar.COLUMN;
+            return column < columns.size()
+                    ? columns.get(column)
+                    : column == columns.size() && star != null ? OpenStar.COLUMN : MARKER;
         }
 
         @Override

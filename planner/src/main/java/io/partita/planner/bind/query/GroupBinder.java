@@ -9,6 +9,7 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.AggregateNames;
+import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.FunctionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
@@ -16,6 +17,7 @@ import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -264,7 +266,19 @@ final class GroupBinder {
             }
         } else if (operands.size() == 3) {
             // The third operand is the default of LAG or LEAD.
-            operands.set(2, expressions.common().converted(operands.get(2), types.of(operands.get(0))));
+            Scalar value = operands.get(0);
+            Scalar byDefault = expressions.common().converted(operands.get(2), types.of(value));
+            SqlType common = CommonType.of(types.of(value), types.of(byDefault));
+            operands.set(
+                    0,
+                    common.isTimestamp() && common != types.of(value)
+                            ? Conversions.castOf(value, common)
+                            : expressions.numbers().widened(value, byDefault));
+            operands.set(
+                    2,
+                    common.isTimestamp() && common != types.of(byDefault)
+                            ? Conversions.castOf(byDefault, common)
+                            : expressions.numbers().widened(byDefault, value));
         }
         return compared(function, call.distinct(), operands);
     }

@@ -27,6 +27,7 @@ import io.partita.planner.model.function.RowFunction;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -191,9 +192,11 @@ final class LateralBinder {
         if (source instanceof TableFunction function) {
             addAlias(function, named, columns);
         }
-        scope.add(new FromSource.OfColumns(
-                name, named, IntStream.range(0, bound.columns().size()).boxed().toList(), bound.star()));
-        return () -> new BoundRelation.Unnested(left.get(), rows, isOuter, columns);
+        FromSource.OfColumns made = new FromSource.OfColumns(
+                name, named, IntStream.range(0, bound.columns().size()).boxed().toList(), bound.star());
+        scope.add(made);
+        return () -> new BoundRelation.Unnested(
+                left.get(), rows, isOuter, made.outputs(columns, nullWithoutRow(FromSource.PRESENT)));
     }
 
     private static Scalar nullWithoutRow(Scalar column) {
@@ -242,12 +245,14 @@ final class LateralBinder {
         }
         List<ColumnDescription> named = new ArrayList<>(BoundRelation.renamed(columns, function.columns(), binding));
         addAlias(function, named, outputs);
-        scope.add(new FromSource.OfColumns(
+        FromSource.OfColumns made = new FromSource.OfColumns(
                 name(function),
                 named,
                 IntStream.range(0, columns.size()).boxed().toList(),
-                null));
-        return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
+                null);
+        scope.add(made);
+        return () -> new BoundRelation.Unnested(
+                left.get(), source.collection(), isOuter, made.outputs(outputs, BoundRelation.Unnested.PLACE));
     }
 
     /** The alias of a function is a second name of its only column. */
@@ -392,8 +397,21 @@ final class LateralBinder {
                         ? constant.value() instanceof AttributeValue.NumberValue number
                                 && number.value().scale() <= 0
                         : types.of(operand) == SqlType.INTEGER || types.of(operand) == SqlType.BIGINT);
-        return new ElementSource(
-                new Scalar.Call(GeneratedSeries.NUMBERS, operands), isWhole ? SqlType.BIGINT : SqlType.NUMBER);
+        Scalar series = new Scalar.Call(GeneratedSeries.NUMBERS, operands);
+        ValueForm common = operands.stream()
+                .map(types.forms()::of)
+                .reduce(ValueForm::beside)
+                .orElseThrow();
+        if (binding.has(Meaning.TYPED_NUMBERS) && operands.stream().noneMatch(Scalar.Argument.class::isInstance)) {
+            // Each value is a sum of the start and steps, so the stop adds nothing to its scale.
+            ValueForm ofSums =
+                    types.forms().of(operands.get(0)).beside(types.forms().of(operands.get(2)));
+            return common.isWhole()
+                    ? new ElementSource(series, common.type())
+                    : new ElementSource(
+                            series, List.of(column("", SqlType.NUMBER).withForm(ValueForm.decimal(ofSums.scale()))));
+        }
+        return new ElementSource(series, isWhole ? SqlType.BIGINT : SqlType.NUMBER);
     }
 
     /** The type of the two ends of a series of times. An end without a type or a zone becomes an instant beside one. */

@@ -6,6 +6,8 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundRelation.Bounds;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -72,7 +74,12 @@ record PickedRows(
                     number -> ScalarFunctions.EQUAL.of(number, ONE));
         }
         if (query.withTies()) {
-            if (terms.isEmpty()) {
+            if (bounds.limit() == null) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        "WITH TIES needs a count that is not NULL; leave it out for all rows",
+                        query.limit().orElseThrow().position());
+            } else if (terms.isEmpty()) {
                 throw BindingRefusals.invalid(
                         "WITH TIES needs an ORDER BY, which says what a tie is",
                         query.limit().orElseThrow().position());

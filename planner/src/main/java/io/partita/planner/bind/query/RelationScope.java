@@ -357,7 +357,7 @@ final class RelationScope implements Scope {
             found = unqualified(path);
         }
         if (found == null && !isRowHidden) {
-            found = row(path);
+            found = ownRow(path);
         }
         if (found != null) {
             resolved.add(Owner.THIS);
@@ -637,7 +637,7 @@ final class RelationScope implements Scope {
     }
 
     /** All columns of a source of this name as a map. */
-    private @Nullable Scalar row(PathExpression path) {
+    private Scalar.@Nullable Call ownRow(PathExpression path) {
         for (FromSource source : sources) {
             if (path.steps().isEmpty() && source.isNamed(path.root()) && !(source instanceof FromSource.OfTable)) {
                 List<Scalar> namesAndValues = new ArrayList<>();
@@ -652,8 +652,40 @@ final class RelationScope implements Scope {
         return null;
     }
 
+    @Override
+    public Scalar.@Nullable Call row(PathExpression name) {
+        FromSource source = isHidden ? null : own(name.root()).orElse(null);
+        if (source == null) {
+            return outer == null ? null : (Scalar.Call) ofOuter(outer.row(name), name);
+        }
+        resolved.add(Owner.THIS);
+        return source instanceof FromSource.OfValues ? null : ownRow(name);
+    }
+
+    @Override
+    public boolean isRow(Identifier name) {
+        return groupName(name).isEmpty()
+                && nearest(name)
+                        .filter(source ->
+                                !(source instanceof FromSource.OfTable || source instanceof FromSource.OfValues))
+                        .isPresent()
+                && visible().noneMatch(source -> source.knownType(name).isPresent());
+    }
+
+    @Override
+    public @Nullable Scalar presence(PathExpression name) {
+        FromSource source = isHidden ? null : own(name.root()).orElse(null);
+        if (source == null) {
+            return outer == null ? null : ofOuter(outer.presence(name), name);
+        }
+        return source.isOptional() && !(source instanceof FromSource.OfValues)
+                ? field(source, source.marker(), name)
+                : null;
+    }
+
     /** A column with the steps behind it. */
     private Scalar column(FromSource source, int column, PathExpression path, int from) {
+        source.requireOne(column, path.position());
         List<PathStep> steps = path.steps().subList(from, path.steps().size());
         if (source instanceof FromSource.OfTable table && !steps.isEmpty()) {
             ColumnDescription description = table.describe(column);

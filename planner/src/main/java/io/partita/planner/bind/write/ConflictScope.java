@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.entity.KeyEquation;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The names in ON CONFLICT DO UPDATE: the item that is there, and {@code EXCLUDED}, the row that was to be inserted. */
 final class ConflictScope extends ForwardingScope {
@@ -147,6 +149,20 @@ final class ConflictScope extends ForwardingScope {
             return new Scalar.Attribute(Path.of(name.value()));
         }
         return leaf;
+    }
+
+    @Override
+    public @Nullable SqlTable tableCalled(Identifier name) {
+        return isInserted(new PathExpression(name, List.of(), name.position()))
+                ? tableOfStar(name)
+                : super.tableCalled(name);
+    }
+
+    @Override
+    public @Nullable SqlTable tableOfStar(Identifier name) {
+        return table.view() == null && isExcluded(new PathExpression(name, List.of(), name.position()))
+                ? table.table()
+                : super.tableOfStar(name);
     }
 
     @Override

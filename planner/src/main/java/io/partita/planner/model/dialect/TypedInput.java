@@ -99,6 +99,9 @@ public enum TypedInput implements ScalarFunction {
         if (text.startsWith("0000-")) {
             throw PostgresqlState.TIME_OUT_OF_RANGE.invalid("there is no year 0000; years count from 1");
         }
+        if (type == SqlType.TIMESTAMPTZ && text.equalsIgnoreCase("epoch")) {
+            return StoredTimeText.convert(text, type);
+        }
         boolean isStored = (this == VALUE || this == EXACT_VALUE) && text.startsWith("T", 10);
         String time = text;
         ZoneId zone = null;

@@ -3,15 +3,16 @@ package io.partita.planner.model.function;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Translates one of PostgreSQL's regular expressions for RE2. One that looks ahead or behind, or has a backreference, is translated for
@@ -89,32 +90,81 @@ public final class AdvancedPattern {
 
     private Function<StoppableText, Search> compile() {
         boolean backtracks = tokens.stream().anyMatch(BACKTRACKING.asMatchPredicate());
+        boolean isShortest = preference(tokens.iterator()) == Preference.SHORTEST;
+        String written = translated(backtracks, false);
+        String whole = translated(backtracks, isShortest);
+        if (backtracks) {
+            Pattern ofWhole = Pattern.compile(whole, Pattern.UNIX_LINES | Pattern.UNICODE_CASE);
+            Pattern ofGroups = Pattern.compile(written, Pattern.UNIX_LINES | Pattern.UNICODE_CASE);
+            return text -> {
+                Search search = Search.of(ofWhole.matcher(text.bounded()).useTransparentBounds(true));
+                return whole.equals(written)
+                        ? search
+                        : search.withGroupsOf((start, end) -> {
+                            Matcher again = ofGroups.matcher(text)
+                                    .region(start, end)
+                                    .useTransparentBounds(true)
+                                    .useAnchoringBounds(false);
+                            return again.matches() ? again::group : null;
+                        });
+            };
+        }
+        com.google.re2j.Pattern ofWhole =
+                com.google.re2j.Pattern.compile(whole, isShortest ? 0 : com.google.re2j.Pattern.LONGEST_MATCH);
+        if (whole.equals(written)) {
+            return text -> Search.of(ofWhole.matcher(text));
+        }
+        // RE2 has no regions, so the text ends with the match.
+        com.google.re2j.Pattern ofGroups = com.google.re2j.Pattern.compile("(?:" + written + ")\\z");
+        return text -> Search.of(ofWhole.matcher(text)).withGroupsOf((start, end) -> {
+            com.google.re2j.Matcher again = ofGroups.matcher(CharBuffer.wrap(text, 0, end));
+            return again.find(start) && again.start() == start ? again::group : null;
+        });
+    }
+
+    /** @param isLazy whether all quantifiers become lazy, which finds the shortest match but not its groups */
+    private String translated(boolean backtracks, boolean isLazy) {
         BitSet inLookaround = inLookaround();
-        // The first quantifier of the matched text decides whether the whole match is the longest or the shortest.
-        boolean isShortest = IntStream.range(0, tokens.size())
-                .filter(place -> !inLookaround.get(place))
-                .mapToObj(tokens::get)
-                .filter(QUANTIFIER.asMatchPredicate())
-                .findFirst()
-                .filter(AdvancedPattern::isLazy)
-                .isPresent();
         StringBuilder translated = new StringBuilder(ignoresCase ? "(?i)" : "");
         for (int place = 0; place < tokens.size(); place++) {
             // Parentheses within a lookahead or lookbehind capture nothing.
             String token = inLookaround.get(place) && tokens.get(place).equals("(") ? "(?:" : tokens.get(place);
             if (QUANTIFIER.matcher(token).matches()) {
-                translated.append(token).append(isShortest && !isLazy(token) ? "?" : "");
+                translated.append(token).append(isLazy && !isLazy(token) ? "?" : "");
             } else {
                 translated.append(backtracks ? STEP : "").append(atom(token));
             }
         }
-        if (backtracks) {
-            Pattern pattern = Pattern.compile(translated.toString(), Pattern.UNIX_LINES | Pattern.UNICODE_CASE);
-            return text -> Search.of(pattern.matcher(text.bounded()).useTransparentBounds(true));
+        return translated.toString();
+    }
+
+    /** Which of the matches at one place an expression takes. */
+    private enum Preference {
+        NONE,
+        LONGEST,
+        SHORTEST
+    }
+
+    /** Reads an expression up to its closing parenthesis. Its first part with a preference decides, unless it has alternatives. */
+    private static Preference preference(Iterator<String> rest) {
+        Preference first = Preference.NONE;
+        Preference ofAtom = Preference.NONE;
+        boolean hasAlternatives = false;
+        while (rest.hasNext()) {
+            String token = rest.next();
+            if (QUANTIFIER.matcher(token).matches()) {
+                boolean isFixed = token.startsWith("{") && !token.contains(",");
+                ofAtom = isFixed ? ofAtom : isLazy(token) ? Preference.SHORTEST : Preference.LONGEST;
+                continue;
+            } else if (token.equals(")")) {
+                break;
+            }
+            first = first == Preference.NONE ? ofAtom : first;
+            hasAlternatives |= token.equals("|");
+            Preference ofGroup = token.startsWith("(") ? preference(rest) : Preference.NONE;
+            ofAtom = LOOKAROUND.matcher(token).matches() ? Preference.NONE : ofGroup;
         }
-        com.google.re2j.Pattern pattern = com.google.re2j.Pattern.compile(
-                translated.toString(), isShortest ? 0 : com.google.re2j.Pattern.LONGEST_MATCH);
-        return text -> Search.of(pattern.matcher(text));
+        return hasAlternatives ? Preference.LONGEST : first == Preference.NONE ? ofAtom : first;
     }
 
     /** The places of the tokens that belong to a lookahead or lookbehind. */

@@ -48,7 +48,8 @@ final class DocumentFunctions {
                     "ARRAY_POSITION(list LIST|SET, element ANY) BIGINT",
                     "the place of the first equal element from 1, or 0",
                     in -> AttributeValue.of(in.elements(0).indexOf(in.value(1)) + 1L)),
-            strict(
+            NamedFunction.lenient(
+                    Theme.DOCUMENT,
                     "ARRAY_JOIN(list LIST|SET, separator STRING [, absent STRING]) STRING",
                     "strings and numbers of it with a separator between them, and the third argument for NULL",
                     Elements::joined,

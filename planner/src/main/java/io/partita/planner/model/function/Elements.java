@@ -32,10 +32,14 @@ final class Elements {
     }
 
     static AttributeValue joined(Inputs in) {
+        if (in.isNull(0) || in.isNull(1)) {
+            return AttributeValue.nullValue();
+        }
         StringBuilder joined = new StringBuilder();
         boolean first = true;
         for (AttributeValue element : in.elements(0)) {
-            String text = in.has(2) && !Truth.isKnown(element) ? in.text(2) : Concatenation.printed(element);
+            String text =
+                    in.has(2) && !in.isNull(2) && !Truth.isKnown(element) ? in.text(2) : Concatenation.printed(element);
             if (text != null) {
                 joined.append(first ? "" : in.text(1)).append(text);
                 TextLength.require(joined.length());

@@ -28,9 +28,9 @@ public record NamedFunction(
     }
 
     /** A function that takes NULL among its arguments. */
-    static NamedFunction lenient(Theme theme, String signature, String description, Body body) {
+    static NamedFunction lenient(Theme theme, String signature, String description, Body body, String... aliases) {
         Signature read = Signature.of(signature);
-        return new NamedFunction(theme, read, List.of(), description, LibraryFunction.lenient(read, body));
+        return new NamedFunction(theme, read, List.of(aliases), description, LibraryFunction.lenient(read, body));
     }
 
     /** A function that looks at its arguments itself. */

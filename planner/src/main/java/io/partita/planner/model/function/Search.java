@@ -1,5 +1,7 @@
 package io.partita.planner.model.function;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -17,6 +19,34 @@ record Search(
         return new Search(matcher::find, matcher::group, matcher.groupCount(), matcher::start, matcher::end);
     }
 
+    /** Finds the groups within a match; null if it cannot. */
+    interface Groups {
+        @Nullable
+        IntFunction<@Nullable String> within(int start, int end);
+    }
+
+    /** The same matches, whose groups another pattern finds. */
+    Search withGroupsOf(Groups other) {
+        return new Search(
+                next,
+                new IntFunction<>() {
+                    private List<Integer> match = List.of();
+                    private IntFunction<@Nullable String> found = groups;
+
+                    @Override
+                    public @Nullable String apply(int number) {
+                        if (number > 0 && !match.equals(List.of(start(), end()))) {
+                            match = List.of(start(), end());
+                            found = Objects.requireNonNullElse(other.within(start(), end()), groups);
+                        }
+                        return (number == 0 ? groups : found).apply(number);
+                    }
+                },
+                groupCount,
+                from,
+                to);
+    }
+
     boolean find() {
         try {
             return next.getAsBoolean();
@@ -27,7 +57,11 @@ record Search(
 
     @Nullable
     String group(int number) {
-        return groups.apply(number);
+        try {
+            return groups.apply(number);
+        } catch (StackOverflowError tooDeep) {
+            throw StoppableText.tooMuchBacktracking();
+        }
     }
 
     int start() {
