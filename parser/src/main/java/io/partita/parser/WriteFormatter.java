@@ -193,9 +193,15 @@ final class WriteFormatter {
     }
 
     void copyTo(Statement.CopyTo copy) {
-        sql.add("COPY (");
-        formatters.queries().query(copy.query());
-        sql.add(") TO STDOUT");
+        sql.add("COPY ");
+        if (copy.wholeTable().isPresent()) {
+            sql.name(copy.wholeTable().get());
+        } else {
+            sql.add("(");
+            formatters.queries().query(copy.query());
+            sql.add(")");
+        }
+        sql.add(" TO STDOUT");
         options(copy.options());
     }
 

@@ -8,6 +8,7 @@ import io.partita.jdbc.value.JdbcType;
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
     /** Without name and size. Frameworks ask this of every result, and a planned type needs no lookup. */
     private JdbcType plainType(int column) throws SQLException {
         SqlType planned = column(column).type();
-        return planned == SqlType.ANY
+        return planned == SqlType.ANY || column(column).form().equals(ValueForm.VECTOR)
                 ? type(column)
                 : JdbcType.of(planned, columns.mapping()).inForm(column(column).form(), columns.mapping());
     }

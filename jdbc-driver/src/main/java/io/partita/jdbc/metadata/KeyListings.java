@@ -94,6 +94,18 @@ public final class KeyListings {
                                     .isEmpty())
                     .sorted(Comparator.comparing(IndexDefinition::name))
                     .forEach(index -> listed(table, index).addTo(rows, table));
+            table.definition().vectorIndexes().stream()
+                    .filter(index -> !uniqueOnly)
+                    .forEach(index -> new ListedIndex(
+                                    index.name(),
+                                    false,
+                                    index.attributes().stream()
+                                            .map(RuleText::ofName)
+                                            .toList(),
+                                    index.attributes().size(),
+                                    null,
+                                    items)
+                            .addTo(rows, table));
         });
         return Listing.of(ListingColumns.INDEX_INFO, rows);
     }

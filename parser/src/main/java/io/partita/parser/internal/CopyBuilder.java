@@ -27,13 +27,17 @@ record CopyBuilder(Source source, Builders builders) {
             if (loads) {
                 throw source.failure(context.query().start, "COPY FROM fills a table; name it in place of the query");
             }
-            return new Statement.CopyTo(builders.queries().query(context.query()), options, position);
+            return new Statement.CopyTo(builders.queries().query(context.query()), Optional.empty(), options, position);
         }
         Identifier table = builders.names().name(context.table);
         List<Identifier> columns = builders.names().optionalColumns(context.columnNames());
         return loads
                 ? new Statement.CopyFrom(table, columns, options, position)
-                : new Statement.CopyTo(ImpliedQueries.columns(columns, ImpliedQueries.table(table)), options, position);
+                : new Statement.CopyTo(
+                        ImpliedQueries.columns(columns, ImpliedQueries.table(table)),
+                        Optional.of(table).filter(all -> columns.isEmpty()),
+                        options,
+                        position);
     }
 
     private CopyOption option(PartitaParser.CopyOptionContext context) {

@@ -234,6 +234,11 @@ final class ExpressionBuilder {
         } else if (step.COLON() == null && NestedBuilder.hasWildcard(base, position)) {
             return NestedBuilder.intoEach(base, bounds(step), stepsAfter(step), position);
         }
+
+        if (isPostgresql && step.COLON() != null && touchesSubscript(step)) {
+            throw source.unsupported(
+                    step.start, "slices of several dimensions are not supported; take the inner arrays one by one");
+        }
         Expression element = call(
                 "SUBSCRIPT",
                 step.start,
@@ -241,6 +246,12 @@ final class ExpressionBuilder {
                 position);
         List<PathStep> steps = stepsAfter(step);
         return steps.isEmpty() ? element : new StepInto(element, steps, position);
+    }
+
+    /** Whether another subscript stands right before or after one. */
+    private boolean touchesSubscript(PartitaParser.SubscriptContext step) {
+        return source.text().startsWith("]", step.start.getStartIndex() - 1)
+                || source.text().startsWith("[", step.RBRACKET().getSymbol().getStopIndex() + 1);
     }
 
     /** The one value of a subscript, or the two of a slice. */

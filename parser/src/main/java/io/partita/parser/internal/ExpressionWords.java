@@ -9,6 +9,10 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
     private static final Set<String> TYPES = Set.of(
             "BOOL",
             "BOOLEAN",
+            "INET",
+            "CIDR",
+            "MACADDR",
+            "TIMETZ",
             "INT",
             "INT2",
             "INT4",

@@ -15,24 +15,12 @@ final class ForeignTypes {
         {"CHAR", "NCHAR"},
         {"VARCHAR_IGNORECASE", "CITEXT"},
         {"VARBINARY", "RAW"},
+        {"TIMETZ", "TIME WITH TIME ZONE"},
         {"TIMESTAMP", "DATETIME2", "SMALLDATETIME"}
     });
 
     private static final Map<String, String> PLAIN = byName(new String[][] {
-        {
-            "TEXT",
-            "TINYTEXT",
-            "MEDIUMTEXT",
-            "LONGTEXT",
-            "NTEXT",
-            "NCLOB",
-            "LONGNVARCHAR",
-            "INET",
-            "CIDR",
-            "MACADDR",
-            "XML",
-            "REGCLASS"
-        },
+        {"TEXT", "TINYTEXT", "MEDIUMTEXT", "LONGTEXT", "NTEXT", "NCLOB", "LONGNVARCHAR", "XML", "REGCLASS"},
         {"BLOB", "TINYBLOB", "MEDIUMBLOB", "LONGBLOB", "IMAGE"},
         {"BIGINT", "LONG", "OID"},
         {"INTEGER", "MEDIUMINT"},
@@ -54,6 +42,12 @@ final class ForeignTypes {
     static TypeName aliased(TypeName reduced, TypeName written) {
         if (written.name().equals("BIT") && written.arguments().size() == 1) {
             return reduced.standingFor("BIT(" + written.arguments().get(0) + ")");
+        } else if (reduced.name().equals("TIMETZ")) {
+            return plain("TIMETZ", written)
+                    .standingFor("TIMETZ"
+                            + (written.arguments().isEmpty()
+                                    ? ""
+                                    : "(" + written.arguments().get(0) + ")"));
         }
         return OF_POSTGRESQL.contains(written.name()) && written.arguments().isEmpty()
                 ? reduced.standingFor(written.name())

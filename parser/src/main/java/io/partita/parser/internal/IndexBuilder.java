@@ -64,7 +64,7 @@ final class IndexBuilder {
         Optional<Statement.IndexMethod> method = body.indexMethod().stream()
                 .flatMap(each -> searching(each).stream())
                 .findFirst();
-        boolean keepsClass = method.filter(Statement.IndexMethod::isOfVectors).isPresent();
+        boolean keepsClass = method.isPresent();
         return new IndexDeclaration(
                 kind,
                 Optional.ofNullable(name).map(builders.names()::name),

@@ -71,6 +71,9 @@ final class UnsupportedStatements {
         }
     }
 
+    /** PostgreSQL's names of collations that order text as a language does, such as "en_US.utf8" and "de-x-icu". */
+    private static final Pattern LOCALE = Pattern.compile("(?i)\"?([a-z]{2,3}_[a-z]{2}([.@].*)?|.*-x-icu|unicode)\"?");
+
     private UnsupportedStatements() {}
 
     /**
@@ -84,7 +87,9 @@ final class UnsupportedStatements {
                 throw source.unsupported(tokens.get(0), refused.message());
             }
         }
-        if (tokens.type(1) == PartitaLexer.TABLE || tokens.type(2) == PartitaLexer.TABLE) {
+        if (tokens.type(1) == PartitaLexer.TABLE
+                || tokens.type(2) == PartitaLexer.TABLE
+                || source.text(tokens.get(1)).equalsIgnoreCase("DOMAIN")) {
             refuseClauses(source, tokens);
         }
     }
@@ -94,7 +99,14 @@ final class UnsupportedStatements {
             int type = tokens.type(at);
             int next = tokens.type(at + 1);
             boolean followsColumns = tokens.type(at - 1) == PartitaLexer.RPAREN;
-            if (followsColumns && type == PartitaLexer.PARTITION && next == PartitaLexer.BY) {
+            if (type == PartitaLexer.COLLATE
+                    && LOCALE.matcher(
+                                    source.text(tokens.get(tokens.type(at + 2) == PartitaLexer.DOT ? at + 3 : at + 1)))
+                            .matches()) {
+                throw source.unsupported(
+                        tokens.get(at),
+                        "the collations of languages are not supported, and text is ordered by its bytes; leave out COLLATE, or use CITEXT to ignore case");
+            } else if (followsColumns && type == PartitaLexer.PARTITION && next == PartitaLexer.BY) {
                 throw source.unsupported(tokens.get(at), PARTITIONS);
             } else if (followsColumns
                     && next == PartitaLexer.LPAREN

@@ -284,8 +284,9 @@ public sealed interface Statement extends Node {
         }
     }
 
-    /** {@code COPY (query) TO STDOUT (options)}. The form with a table stands for the query of its columns. */
-    record CopyTo(Query query, List<CopyOption> options, Position position) implements Statement {
+    /** {@code COPY (query) TO STDOUT (options)}. The form with a table stands for the query of its columns, and names the table if it lists none. */
+    record CopyTo(Query query, Optional<Identifier> wholeTable, List<CopyOption> options, Position position)
+            implements Statement {
         public CopyTo {
             options = List.copyOf(options);
         }

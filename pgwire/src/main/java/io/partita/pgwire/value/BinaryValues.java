@@ -7,6 +7,7 @@ import io.partita.jdbc.value.ScalarReading;
 import io.partita.pgwire.frame.ClientMessage;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.type.BinaryAddresses;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.VectorValues;
 import java.math.BigDecimal;

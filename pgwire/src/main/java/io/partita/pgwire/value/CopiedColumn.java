@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.value.ScalarReading;
 import io.partita.pgwire.frame.WireError;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.type.BinaryAddresses;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.PostgresqlType;
 import java.nio.BufferUnderflowException;

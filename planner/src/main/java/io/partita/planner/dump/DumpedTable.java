@@ -16,6 +16,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.CatalogNotes;
+import io.partita.planner.model.constraint.IdleIndex;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.Permitted;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The definition of one table: the statements before its rows, and those after them. */
 final class DumpedTable {
@@ -137,7 +139,7 @@ final class DumpedTable {
                                 + Optional.ofNullable(declared.methods().get(TableKeys.indexName(index)))
                                         .filter(method -> !method.equals("BTREE"))
                                         .orElse("gin")
-                                + " " + names(columns)));
+                                + " " + idleParts(declared.idle().get(TableKeys.indexName(index)), columns)));
         String comment = table.definition().schema().comment();
         if (comment != null) {
             statements.add("COMMENT ON TABLE " + name + " IS " + StoredLiteral.text(comment));
@@ -246,5 +248,13 @@ final class DumpedTable {
                 ? Optional.empty()
                 : Optional.of("\"" + table.name() + "\" has settings that SQL cannot express: "
                         + String.join(", ", lost) + "; set them with an SDK after the load");
+    }
+
+    private String idleParts(@Nullable IdleIndex index, List<String> columns) {
+        if (index == null) {
+            return names(columns);
+        }
+        List<String> parts = index.partsWithClasses(part -> RuleText.column(part) == null ? "(" + part + ")" : part);
+        return "(" + String.join(", ", parts) + ")" + (index.condition() == null ? "" : " WHERE " + index.condition());
     }
 }

@@ -69,7 +69,9 @@ final class StatementTransaction {
             throw StoreException.validation(
                     "ExecuteTransaction API does not support both read and write operations in the same request.");
         }
-        checkDistinct(bound);
+        if (nameAnItemTwice(bound)) {
+            throw StoreException.validation(RefusalTexts.ITEM_TWICE);
+        }
         if (bound.size() < requests.size()) {
             throw StoreException.cancelled(reasons);
         }
@@ -105,14 +107,11 @@ final class StatementTransaction {
         return bound;
     }
 
-    private static void checkDistinct(List<BoundRequest> statements) {
+    static boolean nameAnItemTwice(List<BoundRequest> statements) {
         Set<AddressedItem> places = new HashSet<>();
-        for (BoundRequest statement : statements) {
-            PrimaryKey key = statement.key();
-            if (key != null && !places.add(new AddressedItem(statement.table(), key))) {
-                throw StoreException.validation(RefusalTexts.ITEM_TWICE);
-            }
-        }
+        return statements.stream()
+                .anyMatch(statement ->
+                        statement.key() != null && !places.add(new AddressedItem(statement.table(), statement.key())));
     }
 
     private List<StatementOutcome.Done> read(List<BoundRequest> statements) {

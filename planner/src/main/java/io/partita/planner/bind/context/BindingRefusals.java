@@ -42,4 +42,9 @@ public final class BindingRefusals {
                 "hint " + hint.name() + " names " + table + ", which the statement does not read",
                 hint.position());
     }
+
+    /** @param rest follows the name in the message */
+    public static QueryException unknownType(String name, String rest, Position position) {
+        return new QueryException(QueryErrorCode.UNKNOWN_INDEX, "there is no type " + name + rest, position);
+    }
 }

@@ -15,6 +15,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.definition.TableSketch.Slot;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
@@ -35,6 +36,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
@@ -92,12 +94,10 @@ final class ColumnAlterations {
         if (type.user() != null
                 && sketch.names().areExact()
                 && !type.user().name().equals(UserTypes.stored(name))) {
-            throw Refusal.invalid(
-                            "there is no type " + UserTypes.stored(name)
-                                    + WrittenNames.hint(
-                                            name, List.of(type.user().name())),
-                            written.position())
-                    .inHandlers(HandlerState.UNKNOWN_TYPE);
+            throw BindingRefusals.unknownType(
+                    UserTypes.stored(name),
+                    WrittenNames.hint(name, List.of(type.user().name())),
+                    written.position());
         }
         return type;
     }
@@ -116,7 +116,7 @@ final class ColumnAlterations {
     }
 
     private void takeClauses(Slot slot, ColumnDeclaration column) {
-        column.defaultValue().ifPresent(value -> binder.checkLabels(slot, value.position()));
+        takeDefault(slot, column.defaultValue());
         column.identity().ifPresent(identity -> addIdentity(slot, identity));
         column.collations().forEach(collation -> sketch.binding.warnWithoutEffect(collation.text()));
         sketch.stamped.remove(slot.name());
@@ -269,6 +269,10 @@ final class ColumnAlterations {
                         : old,
                 resolved.builtIn());
         boolean keepsUserType = Objects.equals(slot.userType, resolved.user());
+        if (slot.userType instanceof EnumType labels && slot.defaultType == null) {
+            // The default stays a label of that enum.
+            slot.defaultType = labels.name();
+        }
         slot.userType = resolved.user();
         sketch.notes.type(slot, resolved.builtIn());
         boolean getsZone = TypeNames.ofColumn(changed, sketch.isSqlTable()) == SqlType.TIMESTAMPTZ
@@ -378,7 +382,13 @@ final class ColumnAlterations {
         }
         slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
                 .orElseGet(() -> slot.definition.withDefault(null));
+        takeDefault(slot, value);
+    }
+
+    private void takeDefault(Slot slot, Optional<Expression> value) {
         value.ifPresent(given -> binder.checkLabels(slot, given.position()));
+        slot.defaultType =
+                value.map(given -> TypesInRules.userType(given, sketch.binding)).orElse(null);
     }
 
     void setNotNull(Identifier column, boolean notNull) {

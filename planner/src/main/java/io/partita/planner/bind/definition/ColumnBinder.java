@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +88,10 @@ final class ColumnBinder {
     }
 
     private String text(TypeName type) {
-        return type.element()
-                .filter(element -> TypeNames.find(element.name()) != null)
-                .map(element -> DeclaredType.array(KnownAttributeTypes.text(element), convertsElements(type)))
+        // An array of a type that Partita leaves out is a list.
+        Optional<TypeName> known = type.element().filter(element -> !ResolvedType.isUnsupported(element));
+        known.ifPresent(KnownAttributeTypes::resolve);
+        return known.map(element -> DeclaredType.array(KnownAttributeTypes.text(element), convertsElements(type)))
                 .orElseGet(() -> KnownAttributeTypes.text(type));
     }
 

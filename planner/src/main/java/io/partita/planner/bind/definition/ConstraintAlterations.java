@@ -211,7 +211,7 @@ final class ConstraintAlterations {
 
     /** Naming the key that the table has changes nothing but its name. */
     private void addKey(ConstraintClause clause, List<Identifier> written) {
-        List<String> columns = names(written);
+        List<String> columns = names(written, sketch.isSqlTable() && sketch.keepsRules());
         if (!clause.isEnforced() || columns.size() > KeyLayout.MOST_COLUMNS) {
             throw Refusal.invalid(
                     clause.isEnforced()

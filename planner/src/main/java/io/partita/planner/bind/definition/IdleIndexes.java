@@ -9,9 +9,10 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Meaning;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The indexes of a sketch that have no effect. Only their names are kept, for the migrations that rename or drop them. */
+/** The indexes of a sketch that have no effect. Their declarations are kept, for the catalog and for the migrations that rename or drop them. */
 record IdleIndexes(TableSketch sketch) {
 
     /** Whether an index searches within values, or is on whole documents, which no key can hold. */
@@ -31,8 +32,9 @@ record IdleIndexes(TableSketch sketch) {
         if (isUnique) {
             throw Refusal.invalid("only a plain index can be UNIQUE; leave out USING", index.position());
         }
-        List<String> columns = index.columns().stream()
-                .flatMap(column -> RuleText.roots(column.value()).stream())
+        List<String> columns = Stream.concat(
+                        index.columns().stream().map(Statement.IndexColumn::value), index.where().stream())
+                .flatMap(part -> RuleText.roots(sketch.scope().unqualified(part)).stream())
                 .map(sketch.scope()::name)
                 .distinct()
                 .toList();

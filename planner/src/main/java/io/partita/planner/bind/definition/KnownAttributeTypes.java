@@ -3,9 +3,9 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.List;
@@ -38,12 +38,11 @@ final class KnownAttributeTypes {
     static SqlType resolve(TypeName type) {
         SqlType resolved = TypeNames.find(type.name());
         if (resolved == null) {
-            throw Refusal.invalid(
-                            "there is no type " + type.name()
-                                    + "; the types are STRING, NUMBER, BINARY, BOOLEAN, MAP, LIST, "
-                                    + "STRING SET, NUMBER SET, BINARY SET, DATE, TIME and TIMESTAMP",
-                            type.position())
-                    .inHandlers(HandlerState.UNKNOWN_TYPE);
+            throw BindingRefusals.unknownType(
+                    type.name(),
+                    "; the types are STRING, NUMBER, BINARY, BOOLEAN, MAP, LIST, "
+                            + "STRING SET, NUMBER SET, BINARY SET, DATE, TIME and TIMESTAMP",
+                    type.position());
         }
         return resolved;
     }

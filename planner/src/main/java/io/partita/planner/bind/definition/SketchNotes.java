@@ -2,12 +2,16 @@ package io.partita.planner.bind.definition;
 
 import com.google.common.collect.Maps;
 import io.partita.engine.api.table.ColumnDefault;
+import io.partita.parser.StatementFormatter;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.CatalogNotes;
+import io.partita.planner.model.constraint.IdleIndex;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the {@link CatalogNotes} of a sketch. A client that cannot store rules goes without them. */
 final class SketchNotes {
     /** The types for which TEXT stands in, without their rules. */
-    private static final Set<String> STORED_AS_TEXT = Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT");
+    private static final Set<String> STORED_AS_TEXT = Set.of("XML", "CITEXT");
 
     private final TableSketch sketch;
     private final Map<String, List<String>> orders;
@@ -31,6 +35,7 @@ final class SketchNotes {
     private final Map<String, List<String>> included;
     private final Set<String> unvalidated;
     private final Map<String, String> owners;
+    private final Map<String, IdleIndex> idle;
 
     SketchNotes(TableSketch sketch, CatalogNotes before) {
         this.sketch = sketch;
@@ -40,6 +45,7 @@ final class SketchNotes {
         this.included = new HashMap<>(before.included());
         this.unvalidated = new HashSet<>(before.unvalidated());
         this.owners = new HashMap<>(before.owners());
+        this.idle = new HashMap<>(before.idle());
     }
 
     /** By sequence, the column that owns it. The caller may change the map. */
@@ -74,6 +80,7 @@ final class SketchNotes {
         orders.remove(stored);
         methods.remove(stored);
         included.remove(stored);
+        idle.remove(stored);
         List<String> columns =
                 index.projection().filter(clause -> clause.kind() == Statement.ProjectionKind.ALL).stream()
                         .flatMap(clause -> clause.included().stream())
@@ -95,7 +102,23 @@ final class SketchNotes {
         }
         if (sketch.idleIndexes.containsKey(name)) {
             methods.put(stored, index.method().map(Enum::name).orElse("BTREE"));
+            idle.put(
+                    stored,
+                    new IdleIndex(
+                            index.columns().stream()
+                                    .map(column -> text(column.value()))
+                                    .toList(),
+                            index.columns().stream()
+                                    .map(column -> column.type()
+                                            .map(type -> type.identifier().text())
+                                            .orElse(""))
+                                    .toList(),
+                            index.where().map(this::text).orElse(null)));
         }
+    }
+
+    private String text(Expression written) {
+        return RuleText.renamed(StatementFormatter.format(sketch.scope().unqualified(written)), sketch.scope()::name);
     }
 
     /** Whether an index names a column after INCLUDE. */
@@ -106,6 +129,7 @@ final class SketchNotes {
     /** Follows renamed columns. */
     void follow(UnaryOperator<String> names) {
         owners.replaceAll((sequence, column) -> names.apply(column));
+        idle.replaceAll((index, declared) -> declared.edited(text -> RuleText.following(text, names)));
         included.replaceAll((index, columns) -> columns.stream().map(names).toList());
     }
 
@@ -127,7 +151,7 @@ final class SketchNotes {
         if (unvalidated.remove(name)) {
             unvalidated.add(newName);
         }
-        Stream.of(orders, methods, comments, included)
+        Stream.of(orders, methods, comments, included, idle)
                 .forEach(notes -> move(notes, TableKeys.indexName(name), TableKeys.indexName(newName)));
     }
 
@@ -153,7 +177,15 @@ final class SketchNotes {
                 Maps.filterEntries(
                         owners,
                         owner -> sketch.sequences.contains(owner.getKey())
-                                && sketch.slot(owner.getValue()).isPresent()));
+                                && sketch.slot(owner.getValue()).isPresent()),
+                current(idle),
+                sketch.columns.stream()
+                        .filter(slot -> slot.defaultType != null
+                                && slot.definition.byDefault() instanceof ColumnDefault.Value
+                                && sketch.keepsRules()
+                                && (slot.userType == null
+                                        || !slot.userType.name().equals(slot.defaultType)))
+                        .collect(Collectors.toMap(TableSketch.Slot::name, slot -> slot.defaultType)));
     }
 
     private <T> Map<String, T> current(Map<String, T> notes) {

@@ -29,6 +29,7 @@ import io.partita.planner.model.type.UserType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -180,6 +181,14 @@ final class TableAlteration {
                     drop.index().position());
         }
         return new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position());
+    }
+
+    /** Changes each column whose default has a constant of some types, although the column has another one. */
+    TableAlteration changeDefaults(Set<String> types, Consumer<TableSketch.Slot> change) {
+        sketch.columns.stream()
+                .filter(slot -> slot.defaultType != null && types.contains(slot.defaultType))
+                .forEach(change);
+        return this;
     }
 
     /** The plan of a change to each column of some enums or domains. */

@@ -244,7 +244,7 @@ final class TableDeclaration {
 
     private String keyColumn(ColumnDeclaration column) {
         Slot slot = sketch.slot(column.name().text()).orElseThrow();
-        if (!sketch.isSqlTable() || !slot.isPackable()) {
+        if (!sketch.isSqlTable() || !(slot.isPackable() || (slot.holdsDocuments() && sketch.keepsRules()))) {
             KeyAttributes.of(slot.name(), slot.definition.type(), column.type().position());
         }
         return slot.name();

@@ -163,6 +163,10 @@ final class TableSketch {
         @Nullable
         String alias;
 
+        /** The name of the enum or domain that its default has a constant of. */
+        @Nullable
+        String defaultType;
+
         boolean becomesRequired;
 
         /** Whether the rows have to pass the checks of its domain again. */
@@ -231,6 +235,7 @@ final class TableSketch {
             slot.userType = rules.declarations().types().get(slot.name());
             slot.alias = rules.declarations().notes().aliases().get(slot.name());
             slot.generated = rules.declarations().generated().get(slot.name());
+            slot.defaultType = rules.declarations().notes().defaultTypes().get(slot.name());
         }
         sequences.addAll(rules.sequences());
         comment = definition.comment();

@@ -11,7 +11,9 @@ import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.UserType;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,5 +114,17 @@ final class TypesInRules {
         return text.substring(0, begin)
                 + StatementFormatter.format(replacement)
                 + text.substring(begin + part.position().length());
+    }
+
+    /** The name of the first enum or domain that an expression casts to, or null. */
+    static @Nullable String userType(Expression written, Binding binding) {
+        return parts(written)
+                .filter(Expression.Cast.class::isInstance)
+                .map(cast -> ResolvedType.of(((Expression.Cast) cast).type(), binding)
+                        .user())
+                .filter(Objects::nonNull)
+                .map(UserType::name)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -31,11 +31,15 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -84,7 +88,8 @@ final class UserTypeBinder {
                             type,
                             type.named(name),
                             rename.position(),
-                            (table, slot) -> slot.userType = slot.userType.named(name)));
+                            (table, slot) -> slot.userType = slot.userType.named(name),
+                            slot -> slot.defaultType = name));
         }
         return drop((Statement.DropType) statement);
     }
@@ -202,7 +207,8 @@ final class UserTypeBinder {
         boolean checksRows = alter.change() instanceof Alteration.ValidateConstraint
                 || (alter.change() instanceof Alteration.AddConstraint add
                         && add.constraint().checksRows());
-        return change(before, after, alter.position(), (table, slot) -> table.followDomain(slot, after, checksRows));
+        return change(
+                before, after, alter.position(), (table, slot) -> table.followDomain(slot, after, checksRows), null);
     }
 
     private Plan.Defining add(Statement.AddLabel add) {
@@ -216,7 +222,8 @@ final class UserTypeBinder {
                 type,
                 bounded(type.with(label, add.isBefore(), neighbour), add.label()),
                 add.position(),
-                (table, slot) -> slot.userType = ((EnumType) slot.userType).with(label, add.isBefore(), neighbour));
+                (table, slot) -> slot.userType = ((EnumType) slot.userType).with(label, add.isBefore(), neighbour),
+                null);
     }
 
     private static String existingLabel(EnumType type, StringLiteral label) {
@@ -235,7 +242,10 @@ final class UserTypeBinder {
                         type,
                         type.renaming(renaming.label(), renaming.newLabel()),
                         rename.position(),
-                        (table, slot) -> table.renameLabel(slot, renaming, rename.position())));
+                        (table, slot) -> table.renameLabel(slot, renaming, rename.position()),
+                        slot -> slot.definition =
+                                slot.definition.withDefault(new ColumnDefault.Value(TypesInRules.inResults(
+                                        ((ColumnDefault.Value) slot.definition.byDefault()).expression(), renaming)))));
     }
 
     /** The text of a view can be understood only while all that it reads is unchanged. So a view changes before its views and its tables. */
@@ -267,16 +277,31 @@ final class UserTypeBinder {
                 .map(this::existing)
                 .distinct()
                 .toList();
-        List<Plan.Defining> plans = changeColumns(dropped, List.of(), drop.position(), (table, slot) -> {
-            if (!drop.cascades()) {
-                throw new QueryException(
-                        QueryErrorCode.DEPENDENT_OBJECTS,
-                        "column " + slot.name() + " of \"" + table.name() + "\" has the type \"" + slot.userType.name()
-                                + "\"; give it another type, or add CASCADE to drop the column too",
-                        drop.position());
-            }
-            table.dropColumn(slot, drop.position());
-        });
+        List<Plan.Defining> plans = changeColumns(
+                dropped,
+                List.of(),
+                drop.position(),
+                (table, slot) -> {
+                    if (!drop.cascades()) {
+                        throw new QueryException(
+                                QueryErrorCode.DEPENDENT_OBJECTS,
+                                "column " + slot.name() + " of \"" + table.name() + "\" has the type \""
+                                        + slot.userType.name()
+                                        + "\"; give it another type, or add CASCADE to drop the column too",
+                                drop.position());
+                    }
+                    table.dropColumn(slot, drop.position());
+                },
+                slot -> {
+                    if (!drop.cascades()) {
+                        throw new QueryException(
+                                QueryErrorCode.DEPENDENT_OBJECTS,
+                                "the default of column " + slot.name() + " has the type \"" + slot.defaultType
+                                        + "\"; set another default, or add CASCADE to drop the default too",
+                                drop.position());
+                    }
+                    slot.definition = slot.definition.withDefault(null);
+                });
         DependentDrops dependents = new DependentDrops(binding, drop.cascades(), drop.position());
         dropped.forEach(type -> plans.addAll(dependents.ofViews(SchemaObject.type(type.name()), List.of(), true)));
         dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null, binding.text())));
@@ -284,13 +309,17 @@ final class UserTypeBinder {
     }
 
     private Plan.Defining change(
-            UserType before, UserType after, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
+            UserType before,
+            UserType after,
+            Position position,
+            BiConsumer<TableAlteration, Slot> ofColumn,
+            @Nullable Consumer<Slot> ofDefault) {
         // A temporary table of another connection would refuse the new labels.
         List<SqlTable> ofOthers =
                 before instanceof EnumType && binding.catalog().isOnPartita()
                         ? graph.usersInOtherSessions(SchemaObject.type(before.name()))
                         : List.of();
-        List<Plan.Defining> plans = changeColumns(List.of(before), ofOthers, position, ofColumn);
+        List<Plan.Defining> plans = changeColumns(List.of(before), ofOthers, position, ofColumn, ofDefault);
         plans.add(new Plan.ChangingType(before, after, binding.text()));
         return new Plan.InOrder(plans);
     }
@@ -300,7 +329,11 @@ final class UserTypeBinder {
             List<UserType> changed,
             List<SqlTable> further,
             Position position,
-            BiConsumer<TableAlteration, Slot> ofColumn) {
+            BiConsumer<TableAlteration, Slot> ofColumn,
+            @Nullable Consumer<Slot> ofDefault) {
+        Set<String> inDefaults = ofDefault == null
+                ? Set.of()
+                : changed.stream().map(UserType::name).collect(Collectors.toSet());
         Predicate<UserType> isChanged = copy -> changed.stream()
                 .anyMatch(
                         type -> type.getClass().isInstance(copy) && type.name().equals(copy.name()));
@@ -312,8 +345,17 @@ final class UserTypeBinder {
                 .forEach(table -> tables.put(table.name(), table));
         return tables.values().stream()
                 .filter(table ->
-                        table.rules().declarations().types().values().stream().anyMatch(isChanged))
-                .map(table -> new TableAlteration(table, binding).changeColumns(isChanged, ofColumn, position))
+                        table.rules().declarations().types().values().stream().anyMatch(isChanged)
+                                || !Collections.disjoint(
+                                        inDefaults,
+                                        table.rules()
+                                                .declarations()
+                                                .notes()
+                                                .defaultTypes()
+                                                .values()))
+                .map(table -> new TableAlteration(table, binding)
+                        .changeDefaults(inDefaults, Objects.requireNonNullElse(ofDefault, slot -> {}))
+                        .changeColumns(isChanged, ofColumn, position))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 }

@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.DeclaredType;
@@ -61,8 +62,8 @@ record VectorIndexAlterations(TableSketch sketch) {
         index.options().forEach(option -> checkOption(option, index));
         VectorIndex added = new VectorIndex(
                 index.name()
-                        .map(new IdleIndexes(sketch)::free)
-                        .orElseGet(() -> sketch.madeNames().ofIndex(index)),
+                        .map(this::free)
+                        .orElseGet(() -> TableKeys.indexName(sketch.madeNames().ofIndex(index))),
                 attribute(vector),
                 dimensions(vector, index),
                 operator(vector).distance(),
@@ -219,10 +220,21 @@ record VectorIndexAlterations(TableSketch sketch) {
                 : option.value() instanceof Expression.StringLiteral text ? text.value() : "";
     }
 
+    private String free(Identifier name) {
+        return new IdleIndexes(sketch).free(stored(name));
+    }
+
+    /** As for any index, the store has a name with only the characters that it takes. */
+    private static Identifier stored(Identifier name) {
+        return new Identifier(TableKeys.indexName(name.text()), name.quoted(), name.position());
+    }
+
     @Nullable
     VectorIndex find(Identifier name) {
         String found = sketch.names()
-                .find(name, sketch.vectorIndexes.stream().map(VectorIndex::name).toList());
+                .find(
+                        stored(name),
+                        sketch.vectorIndexes.stream().map(VectorIndex::name).toList());
         return sketch.vectorIndexes.stream()
                 .filter(index -> index.name().equals(found))
                 .findFirst()
@@ -233,8 +245,7 @@ record VectorIndexAlterations(TableSketch sketch) {
     boolean change(Alteration alteration) {
         if (alteration instanceof Alteration.RenameConstraint rename && find(rename.constraint()) != null) {
             VectorIndex former = find(rename.constraint());
-            sketch.vectorIndexes.set(
-                    sketch.vectorIndexes.indexOf(former), former.withName(new IdleIndexes(sketch).free(rename.name())));
+            sketch.vectorIndexes.set(sketch.vectorIndexes.indexOf(former), former.withName(free(rename.name())));
             return true;
         }
         return alteration instanceof Alteration.DropTableIndex drop && sketch.vectorIndexes.remove(find(drop.index()));

@@ -192,6 +192,10 @@ public final class CommonType {
         if (ofEnum != null) {
             return ofEnum;
         }
+        Scalar ofText = isExtreme ? types.texts().extreme(function, operands) : null;
+        if (ofText != null) {
+            return ofText;
+        }
         SqlType type = isExtreme ? comparedAs(results) : stated(results, types);
         if (type == SqlType.JSON
                 || results.stream().anyMatch(result -> types.origin(result) == ValueOrigin.JSON_MEMBER)) {

@@ -6,7 +6,9 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.FoldedCase;
@@ -26,6 +28,7 @@ import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -81,15 +84,29 @@ public final class ComparedOperands {
         }
         BoundRelation.Query matching =
                 new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns);
-        return expressions.numbers().compared(written, columns, inOneSpelling(values, matching), asksOrder);
+        return expressions
+                .numbers()
+                .compared(written, columns, inOneSpelling(written, values, matching, asksOrder), asksOrder);
     }
 
-    private TimeComparison.WithQuery inOneSpelling(List<Scalar> operands, BoundRelation.Query query) {
+    private TimeComparison.WithQuery inOneSpelling(
+            List<Expression> written, List<Scalar> operands, BoundRelation.Query query, boolean asksOrder) {
         List<Scalar> values = new ArrayList<>();
         List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
         for (Scalar operand : operands) {
             ColumnDescription column = query.columns().get(values.size());
-            if (expressions.ignoresCase(operand) || expressions.ignoresCase(column)) {
+            boolean isOpen = operand instanceof Scalar.Constant || operand instanceof Scalar.Argument;
+            CodedText coded = CodedText.of(column.form());
+            if (coded != null) {
+                Scalar spelt = CodedText.of(types.forms().of(operand)) == null ? coded.of(operand) : operand;
+                values.add(asksOrder ? coded.key(spelt) : spelt);
+                columns.add(asksOrder ? coded::key : null);
+                continue;
+            } else if ((expressions.ignoresCase(operand) && !keepsCase(column.certainType(), column.form()))
+                    || (expressions.ignoresCase(column)
+                            && (isOpen
+                                    || !keepsCase(
+                                            types.of(operand), types.forms().of(operand))))) {
                 values.add(FoldedCase.of(operand));
                 columns.add(FoldedCase::of);
                 continue;
@@ -98,11 +115,15 @@ public final class ComparedOperands {
             TypedText other = operand.isConstant() && column.form().equals(ValueForm.UUID)
                     ? TypedText.UUID
                     : expressions.typedText(column);
-            values.add(own == null && other != null ? expressions.dialect().spelt(other, operand) : operand);
-            columns.add(
-                    own == null || own == other
-                            ? null
-                            : value -> expressions.dialect().spelt(own, value));
+            boolean hasBlanks = expressions.binding().has(Meaning.POSTGRESQL_TEXT)
+                    && (own == TypedText.CHAR
+                            ? "TEXT".equals(expressions.declaredType(column.table(), column.attribute()))
+                            : other == TypedText.CHAR && isText(side(written.get(values.size()), operand)));
+            BiFunction<TypedText, Scalar, Scalar> spelling = (type, value) -> hasBlanks
+                    ? expressions.dialect().besideChar(value)
+                    : expressions.dialect().spelt(type, value);
+            values.add(own == null && other != null ? spelling.apply(other, operand) : operand);
+            columns.add(own == null || own == other ? null : value -> spelling.apply(own, value));
         }
         return expressions
                 .comparison()
@@ -119,7 +140,8 @@ public final class ComparedOperands {
         }
         List<Scalar> compared = of(written, bound, true);
         expressions.matched().requireOrdered(written, bound);
-        return types.enums().ordered(compared, types.enums().among(bound));
+        return types.texts()
+                .ordered(types.enums().ordered(compared, types.enums().among(bound)), bound);
     }
 
     public List<Scalar> of(List<Expression> written, List<Scalar> given) {
@@ -130,7 +152,7 @@ public final class ComparedOperands {
         if (types.enums().among(given) == null) {
             expressions.strict().requireRelated(written, given, QueryErrorCode.UNKNOWN_FUNCTION);
         }
-        List<Scalar> bound = expressions.matched().compared(written, given);
+        List<Scalar> bound = types.texts().spelt(expressions.matched().compared(written, given));
         EnumType enumType = types.enums().among(bound);
         if (enumType != null && bound.stream().noneMatch(each -> types.of(each) == SqlType.LIST)) {
             return types.enums().compared(enumType, written, bound, expressions.binding());
@@ -175,11 +197,25 @@ public final class ComparedOperands {
         Side beside =
                 isConverted && first.type() == SqlType.STRING ? new Side(first.written(), subject, SqlType.ANY) : first;
         others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
-        return bound.stream().anyMatch(expressions::ignoresCase)
+        return ignoresCase(sides)
                 ? compared.stream().map(FoldedCase::of).toList()
                 : expressions
                         .stored()
                         .compared(written, operands, expressions.numbers().compared(written, compared), asksOrder);
+    }
+
+    /** In PostgreSQL, text without case is compared with that of the type TEXT as TEXT. */
+    private boolean ignoresCase(List<Side> sides) {
+        return sides.stream().anyMatch(side -> expressions.ignoresCase(side.scalar()))
+                && sides.stream()
+                        .noneMatch(side -> !side.isOpen()
+                                && keepsCase(side.type(), types.forms().of(side.scalar())));
+    }
+
+    private boolean keepsCase(SqlType type, ValueForm form) {
+        return expressions.binding().has(Meaning.STRICT_TYPES)
+                && type == SqlType.STRING
+                && !form.equals(ValueForm.CASELESS);
     }
 
     /** Whether a name of the catalog is compared with a literal that PostgreSQL would cut. The dialect sql may have kept all of it. */
@@ -200,14 +236,24 @@ public final class ComparedOperands {
                 .filter(TimeComparison::hasOwnOrder)
                 .reduce(CommonType::of)
                 .orElseThrow();
+        // A constant instant leaves a local column as it is, so that its key still serves.
+        boolean hasInstants = expressions.binding().has(Meaning.POSTGRESQL_TIMES)
+                && sides.stream().anyMatch(side -> !side.scalar().isConstant() && expressions.isInstant(side.scalar()));
         List<Side> read = sides.stream()
-                .map(side -> side.scalar().isConstant() ? input(side, type) : side)
+                .map(side -> side.scalar().isConstant()
+                        ? input(side, type)
+                        : hasInstants && side.type() == SqlType.LOCAL_TIMESTAMP ? asInstant(side) : side)
                 .toList();
         return expressions
                 .comparison()
                 .operands(
                         read.stream().map(Side::written).toList(),
                         read.stream().map(Side::scalar).toList());
+    }
+
+    private static Side asInstant(Side local) {
+        Scalar read = DialectBinder.read(TypedInput.VALUE, local.scalar(), SqlType.TIMESTAMPTZ);
+        return new Side(local.written(), Conversions.castOf(read, SqlType.TIMESTAMPTZ), SqlType.TIMESTAMPTZ);
     }
 
     /** Reads a constant as the dialect does. The check of a literal sees the text after that. */
@@ -226,7 +272,9 @@ public final class ComparedOperands {
     private Scalar spelt(Scalar value, Side side, Side other) {
         boolean isBesideCast = value.isConstant() && types.origin(other.scalar()) == ValueOrigin.CHAR_CAST;
         TypedText text = isBesideCast ? TypedText.CHAR : expressions.typedText(other.scalar());
-        if (text == null && value.isConstant() && isComputedUuid(other.scalar())) {
+        if (text == TypedText.CHAR && isText(side) && expressions.binding().has(Meaning.POSTGRESQL_TEXT)) {
+            return expressions.dialect().besideChar(value);
+        } else if (text == null && value.isConstant() && isComputedUuid(other.scalar())) {
             return expressions.binding().has(Meaning.COMPUTED_UUIDS)
                     ? expressions.dialect().spelt(TypedText.UUID, side.written(), value)
                     : expressions.dialect().spelt(TypedText.UUID, value);
@@ -236,6 +284,20 @@ public final class ComparedOperands {
                         || expressions.keyType(side.scalar()) != null
                 ? value
                 : expressions.dialect().spelt(text, side.written(), value);
+    }
+
+    /** Whether an operand has the type TEXT, whose blanks count beside a CHAR(n). Those of a VARCHAR do not. */
+    private boolean isText(Side side) {
+        if (side.isOpen() || side.type() != SqlType.STRING || expressions.typedText(side.scalar()) != null) {
+            return false;
+        }
+        String declared = side.written() instanceof Expression.Cast cast
+                ? cast.type().name()
+                : expressions.declaredType(side.scalar());
+        return declared == null
+                ? side.scalar() instanceof Scalar.Call
+                        && types.forms().of(side.scalar()).equals(ValueForm.NONE)
+                : declared.equals("TEXT");
     }
 
     private boolean isComputedUuid(Scalar value) {

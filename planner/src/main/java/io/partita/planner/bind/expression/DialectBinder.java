@@ -17,6 +17,7 @@ import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.Signature;
@@ -141,6 +142,13 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
     /** Prepares a text for its conversion to CHAR(n). */
     Scalar blank(Scalar value) {
         return binding.has(Meaning.POSTGRESQL_TEXT) ? read(TypedInput.TEXT, value, SqlType.STRING) : value;
+    }
+
+    /** Prepares a TEXT for its comparison with a CHAR(n), which stores one blank for the empty text. */
+    Scalar besideChar(Scalar text) {
+        Scalar blank = new Scalar.Constant(AttributeValue.of(" "));
+        return ScalarFunctions.CASE.of(
+                ScalarFunctions.EQUAL.of(text, blank), new Scalar.Constant(AttributeValue.of("  ")), blank(text));
     }
 
     /** The length of a CHAR(n), or 0. */

@@ -13,6 +13,8 @@ import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.VectorCast;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.Parameter;
 import io.partita.planner.model.function.Signature;
@@ -23,6 +25,7 @@ import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -223,6 +226,9 @@ public record DocumentOperands(ExpressionBinder expressions) {
     Scalar besideArrays(Scalar open, List<Scalar> arrays) {
         if (arrays.stream().anyMatch(expressions.ofCatalog()::isVector)) {
             return expressions.ofCatalog().vector(open);
+        } else if (!Spread.isSpread(open)
+                && arrays.stream().map(expressions.types().forms()::of).anyMatch(ValueForm.VECTOR::equals)) {
+            return new Scalar.Call(new VectorCast(VectorValues.ANY_DIMENSIONS, false), List.of(open));
         }
         return arrays.stream()
                 .map(this::elementType)

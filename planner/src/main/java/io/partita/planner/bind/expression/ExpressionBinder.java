@@ -17,12 +17,10 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
-import io.partita.planner.model.error.HandlerState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.IdleCast;
@@ -463,7 +461,10 @@ public final class ExpressionBinder {
         strict().requireFit(arithmetic.right(), left);
         Scalar first = operand(arithmetic, arithmetic.left(), left);
         Scalar second = operand(arithmetic, arithmetic.right(), right);
-        return numbers().typed(function.of(first, second));
+        return numbers()
+                .typed(function.of(
+                        numbers().quoted(arithmetic.left(), first, second),
+                        numbers().quoted(arithmetic.right(), second, first)));
     }
 
     /** In the dialect {@code sql}, a number is subtracted from JSON, and is no place in an array. */
@@ -595,10 +596,8 @@ public final class ExpressionBinder {
     private Scalar castToBuiltIn(Expression.Cast cast) {
         SqlType type = TypeNames.ofCast(cast.type().name());
         if (type == null) {
-            throw BindingRefusals.invalid(
-                            "there is no type " + cast.type().name(),
-                            cast.type().position())
-                    .inHandlers(HandlerState.UNKNOWN_TYPE);
+            throw BindingRefusals.unknownType(
+                    cast.type().name(), "", cast.type().position());
         }
         if (type == SqlType.INTERVAL && !cast.type().arguments().isEmpty()) {
             throw BindingRefusals.invalid(
@@ -630,6 +629,12 @@ public final class ExpressionBinder {
                 new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
         if (type == SqlType.DOUBLE) {
             return numbers().cast(types.orIdle(converted), operand);
+        }
+        ValueForm form = ValueForm.of(type, cast.type().name());
+        if (form.isKindOfText() && !form.equals(ValueForm.UUID) && !binding.hasDocumentRules()) {
+            CodedText coded = CodedText.of(form);
+            Scalar text = coded == null || cast.lenient() ? types.orIdle(converted) : coded.of(converted);
+            return new Scalar.Call(new IdleCast(SqlType.STRING, form), List.of(text));
         }
         return typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))
@@ -732,32 +737,33 @@ public final class ExpressionBinder {
         return isCast || "BYTEA".equals(declaredType(binary)) ? TypedText.BYTEA : TypedText.BYTES;
     }
 
-    /** Whether a value is an interval that equals others of its length, and still keeps its own months, days and hours. */
-    public boolean equalsByLength(Scalar value) {
-        return binding.has(Meaning.POSTGRESQL_TIMES) && types.of(value) == SqlType.INTERVAL && !value.isConstant();
+    /** Whether a value equals others that are spelt otherwise: an interval those of its length, and a text those of another case. */
+    public boolean equalsByKey(Scalar value) {
+        return !value.isConstant()
+                && (ignoresCase(value)
+                        || (binding.has(Meaning.POSTGRESQL_TIMES) && types.of(value) == SqlType.INTERVAL));
     }
 
     /** What a value is grouped by. */
     public Scalar groupKey(Scalar value) {
-        return equalsByLength(value) ? TimeComparison.sortKey(value, SqlType.INTERVAL) : comparison.formed(value);
+        if (!equalsByKey(value)) {
+            return comparison.formed(value);
+        }
+        return ignoresCase(value) ? FoldedCase.of(value) : TimeComparison.sortKey(value, SqlType.INTERVAL);
     }
 
     public List<Scalar> groupKeys(List<Scalar> values) {
         return values.stream().map(this::groupKey).toList();
     }
 
-    /** Whether a scalar is a column whose text is compared and ordered without case. */
+    /** Whether a scalar is text that is compared and ordered without case. */
     public boolean ignoresCase(Scalar scalar) {
-        return isCaseless(declaredType(scalar)) || (scope != null && scope.passesOnCaseless(scalar));
+        return types.texts().ignoresCase(scalar);
     }
 
     /** The same for the column of a subquery. */
     public boolean ignoresCase(ColumnDescription column) {
-        return isCaseless(declaredType(column.table(), column.attribute()));
-    }
-
-    private static boolean isCaseless(@Nullable String declared) {
-        return declared != null && declared.startsWith(FoldedCase.TYPE);
+        return column.form().equals(ValueForm.CASELESS);
     }
 
     /** The declared type of a column of a SQL table, or null. */
@@ -772,14 +778,9 @@ public final class ExpressionBinder {
 
     @Nullable
     String declaredType(@Nullable String table, @Nullable String attribute) {
-        if (table == null || attribute == null) {
-            return null;
-        }
-        SqlTable owner = binding.catalog().table(table);
-        return owner.column(attribute)
-                .filter(column -> owner.isSqlTable())
-                .map(Column::declaredType)
-                .orElse(null);
+        return table == null || attribute == null
+                ? null
+                : binding.catalog().table(table).declaredType(attribute);
     }
 
     /** Notes of a parameter that it is compared with, or assigned to, what the scalar reads. */

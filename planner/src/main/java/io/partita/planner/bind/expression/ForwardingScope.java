@@ -52,11 +52,6 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
-    public boolean passesOnCaseless(Scalar scalar) {
-        return scope.passesOnCaseless(scalar);
-    }
-
-    @Override
     public ValueOrigin valueOrigin(Scalar leaf) {
         return scope.valueOrigin(leaf);
     }

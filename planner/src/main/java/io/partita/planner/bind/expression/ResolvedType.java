@@ -26,11 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
 
-    private static final Set<String> KEPT_AS_TEXT = Set.of("TIMETZ", "TIME WITH TIME ZONE", "VARBIT", "BIT VARYING");
+    private static final Set<String> KEPT_AS_TEXT = Set.of("VARBIT", "BIT VARYING");
 
     private static final Set<String> UNSUPPORTED = Set.of(
-            "TIMETZ",
-            "TIME WITH TIME ZONE",
             "VARBIT",
             "BIT VARYING",
             "TSVECTOR",
@@ -87,8 +85,7 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
             warnOfText(base.name(), binding);
             String length =
                     base.arguments().isEmpty() ? "" : "(" + base.arguments().get(0) + ")";
-            base = new TypeName("TEXT", List.of(), written.position())
-                    .standingFor((base.name().startsWith("TIME") ? "TIMETZ" : "VARBIT") + length);
+            base = new TypeName("TEXT", List.of(), written.position()).standingFor("VARBIT" + length);
         } else if (base.name().equals(VectorValues.TYPE)) {
             checkVector(base, isArray, written.position());
         } else if (!isArray && UNSUPPORTED.contains(base.name())) {
@@ -147,5 +144,9 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                                 Execution.Warning.OTHER_TYPE,
                                 "the type " + type
                                         + " is TEXT in Partita, so its values are not checked, and are compared as they were written"));
+    }
+
+    public static boolean isUnsupported(TypeName type) {
+        return UNSUPPORTED.contains(type.name());
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.dialect.CheckedNumber;
 import io.partita.planner.model.dialect.DecimalOperator;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.FloatConversion;
@@ -8,6 +9,7 @@ import io.partita.planner.model.dialect.FloatOperator;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.DocumentConcatenation;
@@ -44,6 +46,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     private static final Set<WindowFunction> PICKING = Set.of(
             AggregateFunction.MIN,
             AggregateFunction.MAX,
+            AggregateFunction.FOLDED_MIN,
+            AggregateFunction.FOLDED_MAX,
             AggregateFunction.ANY_VALUE,
             AggregateFunction.PERCENTILE_DISC,
             AggregateFunction.MODE,
@@ -150,6 +154,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 || (function instanceof DocumentOrder && function != DocumentOrder.COMPARE)
                 || function == DialectFunction.IN_RANGE
                 || function instanceof DomainCheck
+                || function instanceof CodedText
+                || function instanceof CheckedNumber
                 || function instanceof TypedInput
                 || (function instanceof DialectOperand && function != DialectOperand.UNPADDED)
                 || function instanceof StoredValue
@@ -185,7 +191,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         };
     }
 
-    /** A literal or a parameter beside a UUID is one too. */
+    /** A literal or a parameter beside a kind of text, such as a UUID, is of that kind too. */
     private static ValueForm ofChoice(Scalar.Call call, IntFunction<ValueForm> operand) {
         List<Integer> known = CommonType.resultPlaces(
                         call.function(), call.operands().size())
@@ -194,13 +200,14 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                         || Truth.isKnown(constant.value()))
                 .toList();
         List<ValueForm> forms = known.stream().map(operand::apply).toList();
-        boolean isUuid = forms.contains(ValueForm.UUID)
-                && IntStream.range(0, forms.size())
-                        .allMatch(i -> forms.get(i).equals(ValueForm.UUID)
-                                || call.operands().get(known.get(i)).isConstant());
-        return isUuid
-                ? ValueForm.UUID
-                : forms.stream().reduce(ValueForm::beside).orElse(ValueForm.NONE);
+        boolean hasKindOfText = forms.stream().anyMatch(ValueForm::isKindOfText);
+        return IntStream.range(0, forms.size())
+                .filter(i -> !hasKindOfText
+                        || forms.get(i).isKindOfText()
+                        || !call.operands().get(known.get(i)).isConstant())
+                .mapToObj(forms::get)
+                .reduce(ValueForm::beside)
+                .orElse(ValueForm.NONE);
     }
 
     /** The third operand of a cast to a number names a narrower type. */
@@ -264,7 +271,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     }
 
     /** The constant at a place among the operands, or 0. */
-    private static int number(Scalar.Call call, int place) {
+    static int number(Scalar.Call call, int place) {
         return place < call.operands().size()
                         && call.operands().get(place) instanceof Scalar.Constant constant
                         && constant.value() instanceof AttributeValue.NumberValue number

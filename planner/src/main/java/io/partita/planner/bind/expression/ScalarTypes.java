@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.JsonCoercion;
@@ -19,7 +20,10 @@ import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +35,10 @@ public final class ScalarTypes {
 
     public ScalarTypes(@Nullable Scope scope) {
         this.scope = scope;
+    }
+
+    public TextOrders texts() {
+        return new TextOrders(this);
     }
 
     public EnumOperands enums() {
@@ -135,7 +143,36 @@ public final class ScalarTypes {
         ValueOrigin origin = origin(scalar);
         return new ColumnDescription(label, of(scalar), null, null)
                 .withOrigin(origin == ValueOrigin.UNKNOWN ? originOf(List.of(scalar)) : origin)
-                .withForm(forms().of(scalar));
+                .withForm(formOfResult(scalar));
+    }
+
+    private ValueForm formOfResult(Scalar scalar) {
+        ValueForm form = forms().of(scalar);
+        int length = form.equals(ValueForm.NONE) && scalar instanceof Scalar.Call ? varyingLength(scalar) : 0;
+        return length > 0 ? ValueForm.varying(length) : form;
+    }
+
+    /** The length of a VARCHAR column, of a cast to that type, or of a choice among such values of one length; else 0. */
+    private int varyingLength(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            DeclaredType declared =
+                    DeclaredType.of(Objects.requireNonNullElse(scope == null ? null : scope.declaredType(scalar), ""));
+            return PostgresqlType.of(SqlType.STRING, declared.name()) == PostgresqlType.VARCHAR
+                            && !declared.arguments().isEmpty()
+                    ? declared.arguments().get(0)
+                    : forms().of(scalar).varyingLength();
+        } else if (call.function() == ScalarFunctions.CAST && castTarget(call) == SqlType.STRING) {
+            return ScalarForms.number(call, 2);
+        } else if (call.function() == ScalarFunctions.NULLIF || call.function() instanceof SourceName) {
+            return varyingLength(call.operands().get(0));
+        }
+        List<Integer> lengths = call.function() != ScalarFunctions.COALESCE && call.function() != ScalarFunctions.CASE
+                ? List.of()
+                : CommonType.resultPlaces(call.function(), call.operands().size()).stream()
+                        .map(place -> varyingLength(call.operands().get(place)))
+                        .distinct()
+                        .toList();
+        return lengths.size() == 1 ? lengths.get(0) : 0;
     }
 
     /** Prepares a scalar for a cast or an assignment to a type: a JSON string gets its quotes where they count. */
@@ -173,6 +210,7 @@ public final class ScalarTypes {
                 || call.function() instanceof StoredValue
                 || call.function() instanceof DocumentOrder
                 || call.function() instanceof TypedInput
+                || call.function() instanceof CodedText
                 || call.function() instanceof DialectOperand
                 || call.function() == TypedText.CHAR) {
             return of(call.operands().get(0));

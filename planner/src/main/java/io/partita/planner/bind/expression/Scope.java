@@ -120,11 +120,6 @@ public interface Scope {
         return null;
     }
 
-    /** Whether a scalar passes on a column without case from another query: the one around, or a subquery. */
-    default boolean passesOnCaseless(Scalar scalar) {
-        return false;
-    }
-
     /** How the statement spells a numbered column, or null. */
     default @Nullable Expression written(Scalar.Column column) {
         return null;

@@ -10,11 +10,11 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.dialect.CheckedNumber;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Conversions;
-import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -217,7 +217,7 @@ final class TimeBinder {
         return types.forms().of(count).isWhole()
                         || expressions.binding().options().hasDocumentRules()
                 ? count
-                : new Scalar.Call(DialectFunction.WHOLE_DAYS, List.of(expressions.number(written, count)));
+                : new Scalar.Call(CheckedNumber.WHOLE_DAYS, List.of(expressions.number(written, count)));
     }
 
     private static boolean mayBeNumber(SqlType type) {

@@ -10,7 +10,9 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -184,7 +186,7 @@ public final class TimeComparison {
         SqlType type = types.of(value);
         return hasOwnOrder(type)
                 ? call(ScalarFunctions.TIME_ORDER, types.named(value), type)
-                : types.enums().ordered(flag(value));
+                : types.texts().key(types.enums().ordered(flag(value)));
     }
 
     /** The value in the one form that all have which name the same time, as groups and distinct rows need it. */
@@ -207,7 +209,7 @@ public final class TimeComparison {
     /** The value as MIN and MAX compare it, and NULL for data that is no date or time. */
     public Scalar known(Scalar value) {
         if (!isTime(value)) {
-            return types.enums().ordered(flag(value));
+            return types.texts().keyOfCoded(types.enums().ordered(flag(value)));
         }
         Scalar formed = formed(value);
         if (formed == value || !(formed instanceof Scalar.Call call)) {
@@ -239,6 +241,13 @@ public final class TimeComparison {
             return aggregated(
                     function, List.of(DocumentOrder.unordered(operands.get(0))), DocumentOrder.VALUE.of(result));
         }
+        if (function == AggregateFunction.LISTAGG
+                && operands.get(0) instanceof Scalar.Call text
+                && text.function() == DialectFunction.BYTES_AS_TEXT) {
+            return new Scalar.Call(DialectFunction.TEXT_AS_BYTES, List.of(result));
+        } else if (isExtreme && !CodedText.Order.unordered(operands.get(0)).equals(operands.get(0))) {
+            return types.texts().value(result, operands.get(0));
+        }
         return isExtreme && types.of(result).isTimestamp()
                 ? formed(result)
                 : types.enums().aggregated(function, operands, result);
@@ -253,7 +262,9 @@ public final class TimeComparison {
         return terms.stream()
                 .map(term -> new SortTerm(
                         ofDistinct
-                                ? sortKey(types.enums().ordered(formed(term.value())), types.of(term.value()))
+                                ? sortKey(
+                                        types.texts().key(types.enums().ordered(formed(term.value()))),
+                                        types.of(term.value()))
                                 : ordered(term.value()),
                         term.ascending(),
                         term.nullsFirst()))

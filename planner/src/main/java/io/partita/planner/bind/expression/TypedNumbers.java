@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.planner.model.dialect.CheckedNumber;
 import io.partita.planner.model.dialect.DecimalOperator;
 import io.partita.planner.model.dialect.FloatConversion;
 import io.partita.planner.model.dialect.FloatOperator;
@@ -20,6 +21,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -186,6 +188,15 @@ public record TypedNumbers(ExpressionBinder expressions) {
             return value;
         }
         return (own.equals(ValueForm.REAL) ? FloatConversion.REAL_TO_DOUBLE : FloatConversion.to(common)).of(value);
+    }
+
+    /** A quoted literal beside a REAL is one too. */
+    Scalar quoted(Expression written, Scalar value, Scalar other) {
+        return applies()
+                        && written instanceof Expression.StringLiteral
+                        && form(other).equals(ValueForm.REAL)
+                ? FloatConversion.TO_REAL.of(value)
+                : value;
     }
 
     /** The left operand of a comparison in the type that the operator gives it. Whole numbers of any size, and floats of any size, compare as they are. */
@@ -362,11 +373,30 @@ public record TypedNumbers(ExpressionBinder expressions) {
                     : exact;
         }
         return switch (function) {
-            case SUM -> rounded(exact);
+            case SUM -> form(exact).isFloating() ? rounded(exact) : complete(call, exact);
             case AVG, VAR_POP, VAR_SAMP, STDDEV_POP, STDDEV_SAMP ->
                 form(exact).isFloating() ? asDouble(exact) : mean(function, call, exact);
             default -> function.takesPairs() || function == AggregateFunction.PERCENTILE_CONT ? asDouble(exact) : exact;
         };
+    }
+
+    /** Only the terms of a NUMERIC column without a precision can lie so far apart that the 38 digits of their sum leave one out. */
+    private Scalar complete(FunctionCall call, Scalar sum) {
+        Expression term = call.arguments().get(0);
+        String declared =
+                term instanceof Expression.PathExpression && call.over().isEmpty()
+                        ? expressions.declaredType(expressions.bind(term))
+                        : null;
+        if (!"NUMERIC".equals(declared) && !"DECIMAL".equals(declared)) {
+            return sum;
+        }
+        Expression size = CallSpellings.of(
+                "NULLIF",
+                CallSpellings.of("ABS", term),
+                new Expression.NumberLiteral(BigDecimal.ZERO, term.position()));
+        return new Scalar.Call(
+                CheckedNumber.COMPLETE_SUM,
+                List.of(sum, expressions.aggregate(CallSpellings.as(call, "MIN", List.of(size)))));
     }
 
     /** The scale of a mean depends on its count. That of a volatile operand cannot be asked for again. */

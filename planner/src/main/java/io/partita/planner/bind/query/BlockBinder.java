@@ -151,8 +151,8 @@ final class BlockBinder {
         if (select.distinct()) {
             OrderBinder.checkOfDistinct(terms, outputs, query);
         }
-        // Equal intervals may have different texts, so DISTINCT picks one row of them, as DISTINCT ON does.
-        boolean picksDistinct = select.distinct() && selected.stream().anyMatch(expressions::equalsByLength);
+        // Equal values may have different texts, so DISTINCT picks one row of them, as DISTINCT ON does.
+        boolean picksDistinct = select.distinct() && selected.stream().anyMatch(expressions::equalsByKey);
         PickedRows picked = new PickedRows(
                 picksDistinct ? selected : outputs,
                 terms,

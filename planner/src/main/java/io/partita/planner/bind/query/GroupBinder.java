@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -84,8 +85,8 @@ final class GroupBinder {
         Scalar formed = expressions.groupKey(key);
         if (!keys.contains(formed)) {
             keys.add(formed);
-            if (expressions.equalsByLength(key)) {
-                calls.add(AggregateCall.oneOf(key));
+            if (expressions.equalsByKey(key)) {
+                calls.add(AggregateCall.oneOf(key, !expressions.ignoresCase(key)));
             }
         }
         return keys.indexOf(formed);
@@ -259,10 +260,14 @@ final class GroupBinder {
         }
         List<Scalar> operands = new ArrayList<>(expressions.bindAll(call.arguments()));
         if (function instanceof AggregateFunction aggregate && !operands.isEmpty()) {
+            Scalar first = operands.get(0);
             operands.set(
                     0, aggregated(variant(aggregate, operands), call.arguments().get(0), operands.get(0)));
             if (aggregate.takesPairs()) {
                 operands.set(1, aggregated(aggregate, call.arguments().get(1), operands.get(1)));
+            } else if (aggregate == AggregateFunction.LISTAGG && types.of(first) == SqlType.BINARY) {
+                operands.set(0, first);
+                operands.replaceAll(bytes -> new Scalar.Call(DialectFunction.BYTES_AS_TEXT, List.of(bytes)));
             }
         } else if (operands.size() == 3) {
             // The third operand is the default of LAG or LEAD.
@@ -324,6 +329,11 @@ final class GroupBinder {
             return expressions.groupKeys(operands);
         }
         boolean compares = distinct || function == AggregateFunction.MODE;
+        if (compares && expressions.ignoresCase(operands.get(0))) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "this aggregate would tell texts apart by their case; give it LOWER of the text, or a cast to TEXT");
+        }
         return compares ? expressions.comparison().formed(operands) : operands;
     }
 
@@ -397,8 +407,8 @@ final class GroupBinder {
         }
         PlanningWork.checkRunning();
         int key = placeOf(expressions.groupKey(scalar));
-        if (key >= 0 && expressions.equalsByLength(scalar)) {
-            return interval(scalar, key);
+        if (key >= 0 && expressions.equalsByKey(scalar)) {
+            return oneOfGroup(scalar, key);
         }
         if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
             BoundField grouped = new BoundField.Grouped(key);
@@ -441,15 +451,18 @@ final class GroupBinder {
                 .orElse(-1);
     }
 
-    /** The key of a group of intervals is their length. The group shows one of them, unless its grouping set leaves the key out. */
-    private Scalar interval(Scalar value, int key) {
-        AggregateCall call = AggregateCall.oneOf(value);
+    /** The key of such a group is none of its values. The group shows one of them, unless its grouping set leaves the key out. */
+    private Scalar oneOfGroup(Scalar value, int key) {
+        AggregateCall call = AggregateCall.oneOf(value, !expressions.ignoresCase(value));
         Scalar shown = scope.field(
                 call,
                 () -> new BoundField.Grouped(keys.size() + calls.indexOf(call)),
                 types.describe("", value),
                 written(value));
-        Scalar length = scope.field(new BoundField.Grouped(key), SqlType.NUMBER, written(value));
+        Scalar length = scope.field(
+                new BoundField.Grouped(key),
+                expressions.ignoresCase(value) ? SqlType.STRING : SqlType.NUMBER,
+                written(value));
         return ScalarFunctions.CASE.of(ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(length)), shown);
     }
 

@@ -3,7 +3,6 @@ package io.partita.planner.bind.query;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
-import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -11,14 +10,13 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.WindowCall;
-import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * UNION, INTERSECT and EXCEPT of rows whose equal intervals have different texts, such as {@code 1 mon} and {@code 30 days}. A window numbers
+ * UNION, INTERSECT and EXCEPT of rows whose equal values have different texts, such as {@code 1 mon} and {@code 30 days}. A window numbers
  * the equal rows of both sides and counts those of each side. A condition on these numbers picks the result.
  */
 final class IntervalSets {
@@ -27,13 +25,12 @@ final class IntervalSets {
 
     private IntervalSets() {}
 
-    static BoundRelation of(BoundRelation.Combined set, List<SqlType> types) {
+    /** @param keys over the columns, by which rows are equal */
+    static BoundRelation of(BoundRelation.Combined set, List<Scalar> keys) {
         int width = set.width();
         BoundRelation both = new BoundRelation.Combined(
                 SetKind.UNION, true, marked(set.left(), ONE, ZERO), marked(set.right(), ZERO, ONE));
-        List<Scalar> keys = IntStream.range(0, width)
-                .mapToObj(place -> TimeComparison.sortKey(new Scalar.Column(place), types.get(place)))
-                .toList();
+
         List<WindowCall> calls = List.of(
                 call(RankingFunction.ROW_NUMBER),
                 call(AggregateFunction.SUM, new Scalar.Column(width)),

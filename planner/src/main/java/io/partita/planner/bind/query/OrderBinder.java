@@ -10,6 +10,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.FoldedCase;
@@ -121,8 +122,8 @@ final class OrderBinder {
 
     static void checkOfDistinct(List<SortTerm> order, List<Scalar> outputs, Query query) {
         for (int i = 0; i < order.size(); i++) {
-            Scalar key =
-                    EnumFunction.unordered(DocumentOrder.unordered(order.get(i).value()));
+            Scalar key = CodedText.Order.unordered(
+                    EnumFunction.unordered(DocumentOrder.unordered(order.get(i).value())));
             if (outputs.stream()
                     .noneMatch(output -> key.equals(output)
                             || key.equals(FoldedCase.of(output))

@@ -14,7 +14,6 @@ import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.DocumentPlace;
-import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.ScalarTypes;
@@ -39,7 +38,6 @@ import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +63,7 @@ final class RelationScope implements Scope {
     private final PlanningWork work;
     private final Map<Identifier, Supplier<Scalar>> groupNames = new LinkedHashMap<>();
     private final Map<Scalar, DocumentPlace> outerPlaces = new HashMap<>();
-    private final Set<Scalar> caseless = new HashSet<>();
+
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
     private final boolean isImplied;
@@ -789,9 +787,7 @@ final class RelationScope implements Scope {
                 .withForm(around.form(column));
         Scalar.Column field = field(meaning, () -> meaning, described, written);
         outerPlaces.put(field, around.place(column));
-        if (new ExpressionBinder(binding, around).ignoresCase(column)) {
-            noteCaseless(field);
-        }
+
         return field;
     }
 
@@ -892,13 +888,12 @@ final class RelationScope implements Scope {
         return origin(leaf).map(ColumnDescription::form).orElse(ValueForm.NONE);
     }
 
-    void noteCaseless(Scalar.Column field) {
-        caseless.add(field);
-    }
-
     @Override
-    public boolean passesOnCaseless(Scalar scalar) {
-        return caseless.contains(scalar);
+    public @Nullable String declaredType(Scalar scalar) {
+        String table = table(scalar);
+        return table == null || attribute(scalar) == null
+                ? null
+                : binding.catalog().table(table).declaredType(attribute(scalar));
     }
 
     @Override

@@ -10,18 +10,21 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.OperandCoercion;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.query.CommonColumn.Branch;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,15 +81,22 @@ final class SetOperationBinder {
                 .map(ColumnDescription::certainType)
                 .toList();
 
+        IntPredicate ignoresCase =
+                place -> place < columns.size() && columns.get(place).form().equals(ValueForm.CASELESS);
         if (compares
-                && binding.has(Meaning.POSTGRESQL_TIMES)
-                && types.contains(SqlType.INTERVAL)
+                && ((binding.has(Meaning.POSTGRESQL_TIMES) && types.contains(SqlType.INTERVAL))
+                        || IntStream.range(0, types.size()).anyMatch(ignoresCase))
                 && combined instanceof BoundRelation.Combined set) {
             List<SqlType> others = types.stream()
                     .map(type -> type == SqlType.INTERVAL ? SqlType.ANY : type)
                     .toList();
+            List<Scalar> keys = IntStream.range(0, types.size())
+                    .mapToObj(place -> ignoresCase.test(place)
+                            ? FoldedCase.of(new Scalar.Column(place))
+                            : TimeComparison.sortKey(new Scalar.Column(place), types.get(place)))
+                    .toList();
             return new BoundRelation.Query(
-                    IntervalSets.of((BoundRelation.Combined) TimeComparison.formed(set, others), types), columns, star);
+                    IntervalSets.of((BoundRelation.Combined) TimeComparison.formed(set, others), keys), columns, star);
         }
         return new BoundRelation.Query(compares ? TimeComparison.formed(combined, types) : combined, columns, star);
     }

@@ -52,9 +52,7 @@ final class SubqueryBinder {
                             .withOrigin(column.origin())
                             .withForm(column.form()),
                     expression);
-            if (expressions.ignoresCase(column)) {
-                scope.noteCaseless(field);
-            }
+
             return field;
         } else if (expression instanceof Expression.FunctionCall array) {
             return array((Expression.ScalarSubquery) array.arguments().get(0));

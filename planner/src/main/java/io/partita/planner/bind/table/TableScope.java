@@ -263,6 +263,11 @@ public final class TableScope implements Scope {
     }
 
     @Override
+    public @Nullable String declaredType(Scalar scalar) {
+        return table(scalar) == null ? null : table.declaredType(attribute(scalar));
+    }
+
+    @Override
     public @Nullable KeyType keyType(Scalar scalar) {
         return scalar instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
                 ? KeyType.of(table, attribute.path().attribute())

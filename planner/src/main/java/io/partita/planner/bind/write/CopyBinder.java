@@ -22,6 +22,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** COPY: its columns and its format. */
 public record CopyBinder(Binding binding) {
@@ -72,17 +73,38 @@ public record CopyBinder(Binding binding) {
     }
 
     public Plan bind(Statement.CopyTo copy) {
-        List<ColumnDescription> columns =
+        List<ColumnDescription> all =
                 new RelationBinder(binding).statement(copy.query()).query().columns();
         requireUnhidden();
+        // COPY FROM takes no values for generated columns.
+        List<ColumnDescription> columns = all.stream()
+                .filter(column -> copy.wholeTable().isEmpty() || !isGenerated(column))
+                .toList();
+        String query = columns.size() == all.size()
+                ? StatementFormatter.format(copy.query())
+                : columns.stream()
+                        .map(column -> TypeName.quoted(column.label()))
+                        .collect(Collectors.joining(
+                                ", ", "SELECT ", " FROM (" + StatementFormatter.format(copy.query()) + ") AS copied"));
         return new Plan.CopyingOut(
-                StatementFormatter.format(copy.query()),
+                query,
                 new CopyOptions(
                                 copy.options(),
                                 false,
                                 columns.stream().map(ColumnDescription::label).toList(),
                                 binding)
                         .format());
+    }
+
+    private boolean isGenerated(ColumnDescription column) {
+        return column.table() != null
+                && column.source() == null
+                && binding.catalog()
+                        .table(column.table())
+                        .rules()
+                        .declarations()
+                        .generated()
+                        .containsKey(column.label());
     }
 
     /** The client executes COPY by statements of its own, which name no schema. */

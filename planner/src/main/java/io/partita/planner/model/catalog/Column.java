@@ -46,10 +46,14 @@ public record Column(
     public static Column ofView(ColumnDescription value) {
         SqlType type = value.inItsForm().type();
         SqlType element = value.form().element();
+        ValueForm form = value.form();
+        String single = form.varyingLength() > 0
+                ? "VARCHAR(" + form.varyingLength() + ")"
+                : form.type() == SqlType.STRING && form.size() > 0 ? "CHAR(" + form.size() + ")" : type.sqlName();
         return new Column(
                 value.label(),
                 type,
-                element == null ? type.sqlName() : DeclaredType.array(element.sqlName(), true),
+                element == null ? single : DeclaredType.array(element.sqlName(), true),
                 Origin.VIEW);
     }
 

@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
@@ -13,6 +14,7 @@ import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -470,9 +472,17 @@ public final class DefinitionText {
         return alias == null ? column.typeText() : alias + (column.type() == SqlType.LIST ? "[]" : "");
     }
 
+    /** A literal keeps the enum or domain that it depends on. */
+    private String withItsType(String byDefault, ColumnDefinition column) {
+        String type = rules.declarations().notes().defaultTypes().get(column.name());
+        return type != null && byDefault.matches("'([^']|'')*+'") && column.type() == AttributeType.S
+                ? "CAST(" + byDefault + " AS " + TypeName.quoted(type) + ")"
+                : byDefault;
+    }
+
     private String byDefault(ColumnDefinition column) {
         ColumnDefault byDefault = column.byDefault() instanceof ColumnDefault.Value value
-                ? new ColumnDefault.Value(spelling.ofDefault().apply(value.expression()))
+                ? new ColumnDefault.Value(withItsType(spelling.ofDefault().apply(value.expression()), column))
                 : column.byDefault();
         return byDefault == null
                 ? ""

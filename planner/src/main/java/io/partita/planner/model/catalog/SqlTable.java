@@ -164,9 +164,19 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return isSqlTable() ? ValueOrigin.SQL_TABLE : ValueOrigin.UNKNOWN;
     }
 
+    /** The declared type of a column if this is a SQL table; otherwise null. */
+    public @Nullable String declaredType(@Nullable String attribute) {
+        return attribute == null || !isSqlTable()
+                ? null
+                : column(attribute).map(Column::declaredType).orElse(null);
+    }
+
     /** The form of the values of a column. */
     public ValueForm form(String attribute) {
-        return column(attribute).map(Column::form).orElse(ValueForm.NONE);
+        return column(attribute)
+                .map(Column::form)
+                .filter(form -> !form.isKindOfText() || form.equals(ValueForm.UUID) || isSqlTable())
+                .orElse(ValueForm.NONE);
     }
 
     /** Whether it has the option {@code columns = 'closed'}, which refuses undeclared attributes. */

@@ -10,6 +10,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.IntervalStyle;
@@ -69,6 +70,7 @@ public final class ColumnRule {
     private final boolean isBytea;
     private final boolean isOfSqlTable;
     private final @Nullable TypedText canonical;
+    private final @Nullable CodedText coded;
     private final @Nullable Warning ofLocalTime;
 
     /** @param ofLocalTime the warning for a local time that is stored as one, or null */
@@ -86,6 +88,7 @@ public final class ColumnRule {
         this.isTypedArray = declared.isTypedArray();
         this.dimensions = VectorValues.dimensionsOf(declared);
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
+        this.coded = isOfSqlTable && type == SqlType.STRING ? CodedText.of(ValueForm.of(type, declared.text())) : null;
         this.ofLocalTime = ofLocalTime;
         this.isBytea = isOfSqlTable && declared.name().equals("BYTEA");
         this.type = type;
@@ -154,6 +157,7 @@ public final class ColumnRule {
     public boolean takesAll() {
         return bound == null
                 && canonical == null
+                && coded == null
                 && enumType == null
                 && !isTypedArray
                 && dimensions < 0
@@ -170,6 +174,7 @@ public final class ColumnRule {
         if (!isSameKind
                 || ((isTypedArray || dimensions >= 0) && !declared.text().equals(other.declared.text()))
                 || (canonical != null && canonical != other.canonical)
+                || (coded != null && coded != other.coded)
                 || (bound != null && other.bound == null)) {
             return false;
         }
@@ -328,7 +333,7 @@ public final class ColumnRule {
         } else if (type.isTemporal()) {
             AttributeValue time = time(value, arguments);
             return bound == null ? time : fitted(value, time);
-        } else if ((value.type() == stored && !isJson && type != SqlType.INTERVAL && canonical == null)
+        } else if ((value.type() == stored && !isJson && type != SqlType.INTERVAL && canonical == null && coded == null)
                 || stored == null) {
             return bound == null ? value : fitted(value, value);
         }
@@ -418,6 +423,8 @@ public final class ColumnRule {
                         : Conversions.convert(value, SqlType.JSON, arguments);
             } else if (isBytea && value instanceof StringValue text) {
                 return TypedText.BYTEA.read(text.value());
+            } else if (coded != null) {
+                return coded.read(Conversions.convert(value, SqlType.STRING, arguments), arguments);
             } else if (canonical != null) {
                 return canonical.read(((StringValue) Conversions.convert(value, SqlType.STRING, arguments)).value());
             }

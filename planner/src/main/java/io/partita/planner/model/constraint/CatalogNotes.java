@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * @param included by index, the columns after INCLUDE. The index holds all columns anyway, but is dropped with one of these
  * @param unvalidated the constraints that are NOT VALID, which a change of a column does not check
  * @param owners by sequence, the column with which it is dropped
+ * @param idle by index, the declaration of each one that is not built. Older releases have kept only its columns
+ * @param defaultTypes by column, the enum or domain that its default has a constant of, if the column has another type
  */
 public record CatalogNotes(
         Map<String, String> aliases,
@@ -24,9 +26,11 @@ public record CatalogNotes(
         Map<String, String> comments,
         Map<String, List<String>> included,
         Set<String> unvalidated,
-        Map<String, String> owners) {
+        Map<String, String> owners,
+        Map<String, IdleIndex> idle,
+        Map<String, String> defaultTypes) {
     public static final CatalogNotes NONE =
-            new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
+            new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of());
 
     public CatalogNotes {
         aliases = Map.copyOf(aliases);
@@ -36,6 +40,8 @@ public record CatalogNotes(
         included = Map.copyOf(included);
         unvalidated = Set.copyOf(unvalidated);
         owners = Map.copyOf(owners);
+        idle = Map.copyOf(idle);
+        defaultTypes = Map.copyOf(defaultTypes);
     }
 
     /** Returns the direction of a part of an index. */

@@ -118,6 +118,15 @@ final class RulesEncoding {
                 .putMap("comments", notes.comments(), AttributeValue::of)
                 .putMap("included", notes.included(), RulesEncoding::textList)
                 .putMap("owners", notes.owners(), AttributeValue::of)
+                .putMap(
+                        "idle",
+                        notes.idle(),
+                        index -> AttributeValue.of(new Members()
+                                .put("parts", index.parts())
+                                .put("classes", index.classes())
+                                .put("condition", index.condition())
+                                .entries))
+                .putMap("defaultTypes", notes.defaultTypes(), AttributeValue::of)
                 .put("sequences", rules.sequences())
                 .put("referrers", rules.referrers())
                 .put("lastId", rules.lastId());
@@ -393,7 +402,14 @@ final class RulesEncoding {
                         map(rules, "comments", StoredMap::text),
                         map(rules, "included", StoredMap::texts),
                         rules.has("unvalidated") ? Set.copyOf(rules.texts("unvalidated")) : Set.of(),
-                        map(rules, "owners", StoredMap::text)));
+                        map(rules, "owners", StoredMap::text),
+                        map(rules, "idle", (all, name) -> idleIndex(all.document(name))),
+                        map(rules, "defaultTypes", StoredMap::text)));
+    }
+
+    private static IdleIndex idleIndex(StoredMap index) {
+        return new IdleIndex(
+                index.texts("parts"), index.texts("classes"), index.has("condition") ? index.text("condition") : null);
     }
 
     static <T> Map<String, T> map(StoredMap outer, String name, BiFunction<StoredMap, String, T> decode) {

@@ -140,7 +140,15 @@ public record TableRules(
     /** The rules without the notes that concern no write. */
     public TableRules withoutNotesOnParts() {
         CatalogNotes ofColumns = new CatalogNotes(
-                declarations.notes().aliases(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
+                declarations.notes().aliases(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Map.of());
         return new TableRules(
                 constraints,
                 packed,

@@ -86,6 +86,7 @@ record TableEdges(String table, Set<SchemaObject> owned, Set<SchemaObject> used)
             used.add(SchemaObject.sequence(identity.sequence()));
         }
         rules.declarations().types().values().forEach(type -> used.add(SchemaObject.type(type.name())));
+        rules.declarations().notes().defaultTypes().values().forEach(type -> used.add(SchemaObject.type(type)));
         return new TableEdges(table.name(), Set.copyOf(owned), Set.copyOf(used));
     }
 }

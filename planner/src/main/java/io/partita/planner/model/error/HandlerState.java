@@ -11,7 +11,7 @@ public enum HandlerState {
     DUPLICATE_OBJECT("42710"),
     DUPLICATE_INDEX("42P07"),
     SECOND_PRIMARY_KEY("42P16"),
-    UNKNOWN_TYPE("42704"),
+
     /** Also for the codes that the dialect {@code sql} has for what Partita leaves out. */
     UNSUPPORTED("0A000");
 

@@ -29,8 +29,7 @@ public enum DialectFunction implements ScalarFunction {
     ROW_TEXT(SqlType.STRING, DialectFunction::rowText),
     /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
     IN_RANGE(SqlType.NUMBER, DialectFunction::inRange),
-    /** A number that is added to a date, or an error if it has a fraction. */
-    WHOLE_DAYS(SqlType.NUMBER, Arithmetic.unary(DialectFunction::wholeDays)),
+
     /** The one spelling of a UUID, or an error if the operand is none. */
     CHECKED_UUID(SqlType.STRING, DialectFunction::uuid),
     /** Shifts the 32 bits of an INTEGER. */
@@ -186,15 +185,5 @@ public enum DialectFunction implements ScalarFunction {
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         return evaluation.of(operands, row, arguments);
-    }
-
-    private static BigDecimal wholeDays(BigDecimal count) {
-        if (count.stripTrailingZeros().scale() > 0) {
-            throw new QueryException(
-                    QueryErrorCode.TYPE_MISMATCH,
-                    "a date counts whole days, not " + count.toPlainString()
-                            + "; round the number, or multiply it by INTERVAL '1 day'");
-        }
-        return count;
     }
 }

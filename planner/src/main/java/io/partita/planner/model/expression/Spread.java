@@ -43,6 +43,8 @@ public final class Spread {
                 || call.function() instanceof EnumFunction
                 || call.function() == Packing.KEY
                 || call.function() == FoldedCase.FOLD
+                || call.function() instanceof CodedText
+                || call.function() instanceof CodedText.Order
                 || call.function() == ScalarFunctions.TIME_ORDER;
     }
 

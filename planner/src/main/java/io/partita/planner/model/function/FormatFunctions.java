@@ -1,7 +1,6 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.parser.StatementParser;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -9,9 +8,9 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextLength;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.type.PostgresqlNames;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** FORMAT, and the quoting of names and literals that it shares with the QUOTE functions. */
 final class FormatFunctions {
     private static final Pattern PLACE = Pattern.compile("%(?:(\\d{1,3})\\$)?(-?)(\\d{1,5})?(.?)", Pattern.DOTALL);
-    private static final Pattern PLAIN_NAME = Pattern.compile("[a-z_][a-z0-9_]*");
 
     static final List<NamedFunction> ALL = List.of(
             NamedFunction.free(
@@ -33,7 +31,7 @@ final class FormatFunctions {
                     Theme.STRING,
                     "QUOTE_IDENT(name STRING) STRING",
                     "the name, in double quotes if it needs them",
-                    in -> CodePoints.of(name(in.text(0)))),
+                    in -> CodePoints.of(PostgresqlNames.quoted(in.text(0)))),
             NamedFunction.strict(
                     Theme.STRING,
                     "QUOTE_LITERAL(text STRING|NUMBER|BOOLEAN) STRING",
@@ -84,7 +82,8 @@ final class FormatFunctions {
         return switch (letter) {
             case "s" -> Objects.requireNonNullElse(value, "");
             case "L" -> literal(value);
-            case "I" -> name(Optional.ofNullable(value).orElseThrow(() -> invalid("NULL is no name for %I")));
+            case "I" ->
+                PostgresqlNames.quoted(Optional.ofNullable(value).orElseThrow(() -> invalid("NULL is no name for %I")));
             default -> throw invalid("a place is %s, %I or %L, and a percent sign is %%");
         };
     }
@@ -93,13 +92,6 @@ final class FormatFunctions {
         return !Truth.isKnown(value)
                 ? null
                 : value instanceof AttributeValue.StringValue text ? text.value() : ValueJson.of(value);
-    }
-
-    private static String name(String name) {
-        return PLAIN_NAME.matcher(name).matches()
-                        && !StatementParser.reservedWords().contains(name.toUpperCase(Locale.ROOT))
-                ? name
-                : '"' + name.replace("\"", "\"\"") + '"';
     }
 
     private static String literal(@Nullable String text) {

@@ -3,9 +3,13 @@ package io.partita.planner.model.function;
 import static io.partita.planner.model.function.NamedFunction.lenient;
 import static io.partita.planner.model.function.NamedFunction.strict;
 
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.Jsonb;
+import io.partita.planner.model.type.ValueJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** PostgreSQL's functions of JSON, and those that its operators call. */
@@ -69,6 +73,24 @@ final class JsonFunctions {
                     "`?&`: whether it has all keys",
                     in -> AttributeValue.of(
                             in.elements(1).stream().filter(Truth::isKnown).allMatch(JsonMembers.keyTest(in.value(0))))),
+            strict(
+                    Theme.DOCUMENT,
+                    "JSONB_PATH_EXISTS(document JSON, path STRING) BOOLEAN",
+                    "whether the path reaches a value",
+                    in -> AttributeValue.of(JsonPath.matches(in).findAny().isPresent())),
+            strict(
+                    Theme.DOCUMENT,
+                    "JSONB_PATH_QUERY_ARRAY(document JSON, path STRING) JSON",
+                    "the values that the path reaches",
+                    in -> AttributeValue.of(JsonPath.matches(in).toList())),
+            strict(
+                    Theme.DOCUMENT,
+                    "JSONB_HASH_EXTENDED(document JSON, seed NUMBER) BIGINT",
+                    "a number that is equal for equal documents, and differs from PostgreSQL's",
+                    in -> AttributeValue.of(ByteBuffer.wrap(Digests.sha256()
+                                    .digest((ValueJson.of(in.value(1)) + " " + ValueJson.of(in.value(0)))
+                                            .getBytes(StandardCharsets.UTF_8)))
+                            .getLong())),
             strict(
                     Theme.DOCUMENT,
                     "JSONB_TYPEOF(document JSON) STRING",

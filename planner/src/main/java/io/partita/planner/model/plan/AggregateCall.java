@@ -25,8 +25,13 @@ public record AggregateCall(
         order = List.copyOf(order);
     }
 
-    /** The interval that a group shows, whose key is the length of its intervals. */
-    public static AggregateCall oneOf(Scalar interval) {
-        return new AggregateCall(AggregateFunction.INTERVAL_MIN, List.of(interval), false, null, List.of());
+    /** The value that a group shows, whose key is the length of its intervals, or its text in small letters. */
+    public static AggregateCall oneOf(Scalar value, boolean isInterval) {
+        return new AggregateCall(
+                isInterval ? AggregateFunction.INTERVAL_MIN : AggregateFunction.MIN,
+                List.of(value),
+                false,
+                null,
+                List.of());
     }
 }

@@ -47,8 +47,24 @@ record PgDefault(SchemaObjects objects) {
     @Nullable
     String node(PgAttribute column) {
         return isTyped() && column.column().generated() == null
-                ? "{DEFAULT " + ColumnTypeViews.underlying(objects, column).oid() + " " + column.expression() + "}"
+                ? "{DEFAULT " + typeOf(column).oid() + " " + column.expression() + "}"
                 : column.expression();
+    }
+
+    /** The type of the constant in a default, which a change of the column has left as it was. */
+    private PgType typeOf(PgAttribute column) {
+        PgType own = ColumnTypeViews.underlying(objects, column);
+        String kept = column.relation() instanceof PgTable table
+                ? table.notes().defaultTypes().get(column.column().name())
+                : null;
+        return kept == null
+                ? own
+                : objects.types().stream()
+                        .filter(type -> type.user() != null
+                                && type.user().name().equals(kept)
+                                && type.isArray() == own.isArray())
+                        .findFirst()
+                        .orElse(own);
     }
 
     /** The text of a {@link #node}, or of any other expression of the catalog. */
@@ -65,7 +81,7 @@ record PgDefault(SchemaObjects objects) {
     @Nullable
     String of(PgAttribute column) {
         String stored = column.column().generated() == null && exists(column) ? column.expression() : null;
-        return stored != null && isTyped() ? text(stored, ColumnTypeViews.underlying(objects, column), false) : stored;
+        return stored != null && isTyped() ? text(stored, typeOf(column), false) : stored;
     }
 
     @Nullable
@@ -120,15 +136,16 @@ record PgDefault(SchemaObjects objects) {
         PgType named = PgType.declared(single.name());
         PgType type = cast.type().element().isPresent() ? named.array() : named;
         int modifier = type.base().modifier(single.arguments());
+        // A table stores the cast to an enum, or to a type with a stand-in, as one to text.
+        boolean standsIn = place != null
+                && type.base() == PostgresqlType.TEXT
+                && type.isArray() == place.isArray()
+                && (place.user() != null || !place.base().hasValues());
         if (cast.operand() instanceof Expression.StringLiteral literal) {
-            // A table stores the cast to an enum, or to a type with a stand-in, as one to text.
-            boolean standsIn = place != null
-                    && type.base() == PostgresqlType.TEXT
-                    && type.isArray() == place.isArray()
-                    && (place.user() != null || !place.base().hasValues());
             return new PgConstant(objects.arguments()).of(literal.value(), standsIn ? place : type, modifier);
         } else if (cast.operand() instanceof Expression.ListLiteral list && type.isArray()) {
-            return list.elements().isEmpty() ? "ARRAY[]::" + type.text(modifier) : text(list, type, false);
+            PgType array = standsIn ? place : type;
+            return list.elements().isEmpty() ? "ARRAY[]::" + array.text(modifier) : text(list, array, false);
         } else if (cast.operand() instanceof Expression.NullLiteral) {
             return "NULL::" + type.text(modifier);
         }

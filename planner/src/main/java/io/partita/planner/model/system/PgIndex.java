@@ -3,11 +3,13 @@ package io.partita.planner.model.system;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.VectorIndex;
+import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.VectorIndexText;
+import io.partita.planner.model.constraint.IdleIndex;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -89,13 +91,16 @@ record PgIndex(
                         false,
                         null)));
         new TreeMap<>(table.rules().declarations().idleIndexes()).forEach((name, columns) -> {
+            IdleIndex declared = owner.notes().idle().get(TableKeys.indexName(name));
             if (owner.notes().methods().containsKey(TableKeys.indexName(name))) {
                 indexes.add(new PgIndex(
                         oids.next(table.name(), name),
                         name,
                         owner,
-                        columns.stream().map(RuleText::ofName).toList(),
-                        null,
+                        declared == null
+                                ? columns.stream().map(RuleText::ofName).toList()
+                                : declared.parts(),
+                        declared == null ? null : declared.condition(),
                         false,
                         false,
                         null));
@@ -172,26 +177,44 @@ record PgIndex(
 
     /** A part by its place from 1; empty if there is none. */
     String part(long number) {
-        return number < 1 || number > parts.size() ? "" : PgText.expression(parts.get((int) number - 1), false);
+        return number < 1 || number > parts.size() ? "" : spelt(parts.get((int) number - 1));
     }
 
     String partList() {
         TableDefinition table = owner.table().definition();
         VectorIndex vectors = table.vectorIndex(name).orElse(null);
+        IdleIndex declared = owner.notes().idle().get(TableKeys.indexName(name));
         return vectors != null
                 ? new VectorIndexText(table, vectors, PgText::name).columns()
                 : owner.notes()
                         .partList(
                                 TableKeys.indexName(name),
-                                parts.stream()
-                                        .map(part -> PgText.expression(part, false))
-                                        .toList());
+                                declared == null
+                                        ? parts.stream().map(PgIndex::spelt).toList()
+                                        : declared.partsWithClasses(PgIndex::spelt));
+    }
+
+    /** In the list of an index, any expression but a call has parentheses of its own. */
+    private static String spelt(String part) {
+        String text = PgText.expression(part, false)
+                .replaceFirst("(?i)^to_tsvector\\(('\\w+'),", "to_tsvector($1::regconfig,");
+        return RuleText.column(part) != null
+                        || (RuleText.parse(text) instanceof Expression.FunctionCall && text.matches("(?s)\\w+\\(.*"))
+                ? text
+                : "(" + text + ")";
+    }
+
+    /** The clause INCLUDE after a blank, or nothing. */
+    String included() {
+        List<String> columns = owner.notes().included().getOrDefault(TableKeys.indexName(name), List.of());
+        return columns.isEmpty() ? "" : " INCLUDE " + PgText.names(columns);
     }
 
     String definition(boolean isPretty) {
         return "CREATE " + (isUnique() ? "UNIQUE " : "") + "INDEX " + PgText.name(name) + " ON "
                 + (isPretty ? "" : namespace().text() + ".") + PgText.name(owner.name())
-                + " USING " + method().text() + " " + partList() + (nullsAreEqual() ? " NULLS NOT DISTINCT" : "")
+                + " USING " + method().text() + " " + partList() + included()
+                + (nullsAreEqual() ? " NULLS NOT DISTINCT" : "")
                 + (condition == null ? "" : " WHERE " + PgText.expression(condition, isPretty));
     }
 

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.PostgresqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ final class PgText {
     private PgText() {}
 
     static String name(String name) {
-        return RuleText.ofUnfoldedName(name);
+        return PostgresqlNames.quoted(name);
     }
 
     static String names(List<String> names) {
@@ -76,7 +77,9 @@ final class PgText {
             return expression(StatementFormatter.format(call.arguments().get(0)), isPretty);
         }
         String text = LOWER_CASE_WORDS
-                .matcher(NEXT_VALUE.matcher(stored).replaceFirst("nextval($1$2::regclass)"))
+                .matcher(NEXT_VALUE
+                        .matcher(RuleText.spelt(stored, root -> name(root.text())))
+                        .replaceFirst("nextval($1$2::regclass)"))
                 .replaceAll(word -> word.group(1) == null ? "$0" : word.group().toLowerCase(Locale.ROOT));
         boolean isOperator = !Operands.of(parsed).isEmpty()
                 && !(parsed instanceof Expression.FunctionCall

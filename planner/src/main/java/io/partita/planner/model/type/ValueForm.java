@@ -2,6 +2,8 @@ package io.partita.planner.model.type;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,30 @@ public record ValueForm(
 
     /** Text in the one spelling of a UUID. */
     public static final ValueForm UUID = new ValueForm(SqlType.ANY, 16);
+
+    /** Text that is compared without its case. */
+    public static final ValueForm CASELESS = new ValueForm(SqlType.ANY, 2);
+
+    /** The kinds of text that have one spelling and an order of their own. */
+    public static final ValueForm INET = new ValueForm(SqlType.ANY, 3);
+
+    public static final ValueForm CIDR = new ValueForm(SqlType.ANY, 4);
+    public static final ValueForm MACADDR = new ValueForm(SqlType.ANY, 5);
+    public static final ValueForm TIMETZ = new ValueForm(SqlType.ANY, 6);
+
+    private static final Map<String, ValueForm> OF_TEXT = Map.of(
+            "UUID",
+            UUID,
+            "VARCHAR_IGNORECASE",
+            CASELESS,
+            "INET",
+            INET,
+            "CIDR",
+            CIDR,
+            "MACADDR",
+            MACADDR,
+            "TIMETZ",
+            TIMETZ);
 
     public static final ValueForm OID = new ValueForm(SqlType.BIGINT, Integer.BYTES);
 
@@ -81,6 +107,16 @@ public record ValueForm(
         return new ValueForm(SqlType.NUMBER, Math.max(0, Math.min(scale, LARGEST_SCALE)));
     }
 
+    /** The form of a computed VARCHAR, which only the catalog needs. No other text has a negative size. */
+    public static ValueForm varying(int length) {
+        return new ValueForm(SqlType.ANY, -length);
+    }
+
+    /** The length of such a VARCHAR, or 0. */
+    public int varyingLength() {
+        return element == null ? Math.max(0, -size) : 0;
+    }
+
     /** The form that a type has without a declaration. */
     public static ValueForm of(SqlType type) {
         return type == SqlType.INTEGER
@@ -98,8 +134,9 @@ public record ValueForm(
         }
         if (type == SqlType.DOUBLE) {
             return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
-        } else if (declaration.equals("UUID")) {
-            return UUID;
+        } else if (type == SqlType.STRING
+                && OF_TEXT.containsKey(DeclaredType.of(declaration).name())) {
+            return OF_TEXT.get(DeclaredType.of(declaration).name());
         } else if (declaration.startsWith(VectorValues.TYPE)) {
             return VECTOR;
         } else if (type == SqlType.INTEGER) {
@@ -119,6 +156,11 @@ public record ValueForm(
     public static ValueForm of(BigDecimal number) {
         int bits = number.scale() > 0 ? Long.SIZE : number.toBigInteger().bitLength();
         return bits < Integer.SIZE ? INTEGER : bits < Long.SIZE ? BIGINT : decimal(number.scale());
+    }
+
+    /** Whether it is text with rules of its own, which a literal or a parameter beside it follows too. */
+    public boolean isKindOfText() {
+        return type == SqlType.ANY && size > 0 && OF_TEXT.containsValue(this);
     }
 
     public boolean isTextOfCatalog() {
@@ -146,8 +188,8 @@ public record ValueForm(
             return element == null || (element == SqlType.ANY && other.element != null) ? other : this;
         } else if (enumType != null || other.enumType != null || equals(VECTOR) || other.equals(VECTOR)) {
             return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
-        } else if (equals(UUID) || other.equals(UUID)) {
-            return NONE;
+        } else if (isKindOfText() || other.isKindOfText() || size < 0 || other.size < 0) {
+            return Set.of(this, other).equals(Set.of(INET, CIDR)) ? INET : NONE;
         } else if (isWhole() && other.isWhole()) {
             return type == other.type ? of(type) : BIGINT;
         } else if (isFloating() || other.isFloating()) {

@@ -12,10 +12,12 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +85,24 @@ public final class PageReader {
             Page page = query(bound.reads().get(at), left, startKey);
             startKey = null;
             left -= page.scannedCount();
-            if (page.lastKey() != null) {
+            if (page.lastKey() != null && !isLast(bound.reads().get(at), page.lastKey())) {
                 return page(new ReadPosition(at, page.lastKey()));
             } else if (at + 1 < count && ((limited && left <= 0) || isFull())) {
                 return page(new ReadPosition(at + 1, null));
             }
         }
         return page(null);
+    }
+
+    /** Whether no item can follow a key of the table in a read. */
+    private boolean isLast(KeyedRead read, Item key) {
+        KeyAttribute sortKey = bound.target().key().sort();
+        SortRange range = SortRange.of(read.sort());
+        return bound.target().indexName() == null
+                && (sortKey == null
+                        || (!range.prefix()
+                                && Objects.equals(
+                                        key.get(sortKey.name()), bound.ascending() ? range.high() : range.low())));
     }
 
     private boolean isFull() {

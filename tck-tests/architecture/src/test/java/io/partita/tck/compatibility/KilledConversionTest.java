@@ -41,7 +41,7 @@ class KilledConversionTest {
     @Tag("extended")
     void ofLaterReleases(String release, String tables) throws Exception {
         try (Connection connection = convertedAfterKills(release + "/file.tgz", tables.split(" "))) {
-            ReleasedAnswers.check(release + "/answers.txt", connection);
+            ReleasedAnswers.checkStored(release + "/answers.txt", connection);
         }
     }
 

@@ -1,7 +1,4 @@
-package io.partita.pgwire.value;
-
-import static io.partita.pgwire.value.BinaryValues.padded;
-import static io.partita.pgwire.value.BinaryValues.require;
+package io.partita.planner.model.type;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -14,20 +11,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The binary formats of INET, CIDR and MACADDR. Values that do not fit cause the JDK's unchecked exceptions. No name is ever looked up. */
-final class BinaryAddresses {
-    static final int IPV4 = 2;
-    static final int IPV6 = 3;
+public final class BinaryAddresses {
+    private static final int IPV4 = 2;
+    public static final int IPV6 = 3;
     private static final int GROUPS = 8;
     private static final int MAC_BYTES = 6;
 
     private BinaryAddresses() {}
 
     /** Reads the family, the bits of the mask, a flag for CIDR, the length, and the address. */
-    static String read(ByteBuffer bytes, boolean isNetwork) {
+    public static String read(ByteBuffer bytes, boolean isNetwork) {
         int family = bytes.get();
         int bits = Byte.toUnsignedInt(bytes.get());
         bytes.get();
-        byte[] address = BinaryValues.take(bytes, bytes.get());
+        byte[] address = take(bytes, bytes.get());
         require(
                 family == IPV4
                         ? address.length == Integer.BYTES
@@ -69,7 +66,7 @@ final class BinaryAddresses {
         return String.join(":", groups);
     }
 
-    static ByteBuffer write(String text, boolean isNetwork) {
+    public static ByteBuffer write(String text, boolean isNetwork) {
         String[] parts = text.split("/", 2);
         boolean isIpv6 = text.contains(":");
         String digits = isIpv6 ? digitsOfIpv6(parts[0]) : digitsOfIpv4(parts[0]);
@@ -109,11 +106,11 @@ final class BinaryAddresses {
                         .collect(Collectors.joining());
     }
 
-    static String readMac(ByteBuffer bytes) {
-        return HexFormat.ofDelimiter(":").formatHex(BinaryValues.take(bytes, MAC_BYTES));
+    public static String readMac(ByteBuffer bytes) {
+        return HexFormat.ofDelimiter(":").formatHex(take(bytes, MAC_BYTES));
     }
 
-    static ByteBuffer writeMac(String text) {
+    public static ByteBuffer writeMac(String text) {
         String[] groups = text.strip().split("[:.-]", -1);
         byte[] address = HexFormat.of()
                 .parseHex(Stream.of(groups)
@@ -121,5 +118,23 @@ final class BinaryAddresses {
                         .collect(Collectors.joining()));
         require(address.length == MAC_BYTES);
         return ByteBuffer.wrap(address);
+    }
+
+    private static String padded(String digits, int length) {
+        require(!digits.isEmpty() && digits.length() <= length);
+        return "0".repeat(length - digits.length()) + digits;
+    }
+
+    private static byte[] take(ByteBuffer bytes, int length) {
+        require(length >= 0);
+        byte[] taken = new byte[length];
+        bytes.get(taken);
+        return taken;
+    }
+
+    private static void require(boolean isWellFormed) {
+        if (!isWellFormed) {
+            throw new IllegalArgumentException("the value is no such address");
+        }
     }
 }

@@ -1,0 +1,98 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.expression.CodedText;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.IdleCast;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lets text that ignores its case, addresses, and times with a zone be compared and sorted by the rules of their types. */
+public record TextOrders(ScalarTypes types) {
+    public boolean ignoresCase(Scalar value) {
+        return types.forms().of(value).equals(ValueForm.CASELESS);
+    }
+
+    private Optional<CodedText> codedAmong(List<Scalar> values) {
+        return values.stream()
+                .map(value -> CodedText.of(types.forms().of(Coercion.ELEMENTS.strip(value))))
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** What a value is sorted by. */
+    public Scalar key(Scalar value) {
+        return ignoresCase(value) ? FoldedCase.of(value) : keyOfCoded(value);
+    }
+
+    /** The same for MIN and MAX, which have variants of their own that ignore case. */
+    Scalar keyOfCoded(Scalar value) {
+        return types.of(value) == SqlType.LIST
+                ? value
+                : codedAmong(List.of(value)).map(type -> type.key(value)).orElse(value);
+    }
+
+    /** Gives the other values the spelling of an address or a time with a zone among them. */
+    List<Scalar> spelt(List<Scalar> values) {
+        return codedAmong(values)
+                .map(type -> values.stream()
+                        .map(value -> codedAmong(List.of(value)).isPresent() ? value : type.of(value))
+                        .toList())
+                .orElse(values);
+    }
+
+    /**
+     * What values are compared by that are less or greater than each other.
+     *
+     * @param given the same values before their conversions
+     */
+    List<Scalar> ordered(List<Scalar> values, List<Scalar> given) {
+        return codedAmong(given)
+                .map(type -> values.stream().map(type::key).toList())
+                .orElse(values);
+    }
+
+    /** The value of which a result is a key, with the form of the value that was sorted. Any other result stays unchanged. */
+    Scalar value(Scalar result, Scalar key) {
+        Scalar sorted = CodedText.Order.unordered(key);
+        return sorted.equals(key)
+                ? result
+                : new Scalar.Call(
+                        new IdleCast(SqlType.STRING, types.forms().of(sorted)),
+                        List.of(new Scalar.Call(CodedText.Order.VALUE, List.of(result))));
+    }
+
+    /** GREATEST or LEAST, if it is of such text; otherwise null. */
+    @Nullable
+    Scalar extreme(ScalarFunction function, List<Scalar> operands) {
+        if (types.forms().of(new Scalar.Call(function, operands)).equals(ValueForm.CASELESS)) {
+            Scalar best = new Scalar.Call(
+                    function, operands.stream().map(FoldedCase::of).toList());
+            return new Scalar.Call(
+                    ScalarFunctions.CASE,
+                    Stream.concat(
+                                    operands.stream()
+                                            .flatMap(each -> Stream.of(
+                                                    ScalarFunctions.EQUAL.of(FoldedCase.of(each), best), each)),
+                                    Stream.of(new Scalar.Constant(AttributeValue.nullValue())))
+                            .toList());
+        }
+        List<Scalar> keys = ordered(spelt(operands), operands);
+        return keys.stream()
+                .filter(key -> !key.equals(CodedText.Order.unordered(key))
+                        && codedAmong(List.of(CodedText.Order.unordered(key))).isPresent())
+                .findFirst()
+                .map(key -> value(new Scalar.Call(function, keys), key))
+                .orElse(null);
+    }
+}
