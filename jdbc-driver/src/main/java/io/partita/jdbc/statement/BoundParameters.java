@@ -10,11 +10,13 @@ import io.partita.jdbc.value.DocumentText;
 import io.partita.jdbc.value.StoredTimes;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.dialect.RequiredType;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeFamily;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -71,15 +73,19 @@ public final class BoundParameters {
                             ? "the statement has no parameters"
                             : "there is no parameter " + index + "; there are " + values.length);
         }
-        SqlType expected = descriptions.get(index - 1).type();
-        if (expected == SqlType.TIMESTAMPTZ && source instanceof Timestamp moment) {
+        ParameterDescription use = descriptions.get(index - 1);
+        SqlType expected = use.type();
+        if (source instanceof BigDecimal
+                && use.attribute() == null
+                && use.conversion() instanceof RequiredType required
+                && required.family() == TypeFamily.BOOLEAN) {
+            throw SqlErrors.within("parameter " + index, SqlErrors.of(required.refusal(TypeFamily.NUMBER)));
+        } else if (expected == SqlType.TIMESTAMPTZ && source instanceof Timestamp moment) {
             // Its local time may be that of a calendar, or one that occurs twice.
             values[index - 1] = AttributeValue.of(StoredTimes.of(moment.toInstant()));
         } else {
-            values[index - 1] = value instanceof StringValue text
-                            && !descriptions.get(index - 1).keepsText()
-                    ? DocumentText.read(text, expected)
-                    : value;
+            values[index - 1] =
+                    value instanceof StringValue text && !use.keepsText() ? DocumentText.read(text, expected) : value;
         }
         given[index - 1] = true;
         displaced.clear(index - 1);

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,6 +63,10 @@ final class BlockStatements {
 
     BlockValue evaluate(Code expression, Variables variables) throws BlockFailure {
         line = expression.line();
+        Variables.Variable alone = variables.find(expression.text().strip().toLowerCase(Locale.ROOT));
+        if (alone != null && !alone.isRecord && !alone.values().isEmpty()) {
+            return alone.values().get(0);
+        }
         Answer answer = execute(() -> parameters.bind("SELECT " + expression.text(), variables), 2, null);
         if (answer.columns().size() != 1 || answer.count() > 1) {
             throw (answer.count() > 1 ? BlockError.SEVERAL_VALUES : BlockError.BLOCK_SYNTAX)

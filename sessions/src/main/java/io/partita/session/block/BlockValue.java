@@ -50,7 +50,9 @@ record BlockValue(
         ValueForm form = column.form();
         String type = form.enumType() != null
                 ? '"' + form.enumType().name().replace("\"", "\"\"") + '"'
-                : typeOf(form.element() == null ? column.certainType() : form.element());
+                : form.element() == null
+                        ? typeOf(column.certainType(), form)
+                        : typeOf(form.element(), form.ofElement());
         if (form.element() != null) {
             type = Objects.requireNonNullElse(type, form.element() == SqlType.BINARY ? "BYTEA" : "TEXT") + "[]";
         }
@@ -80,9 +82,17 @@ record BlockValue(
         return new BlockValue(Truth.isKnown(other) ? other : null, column, type);
     }
 
+    private static @Nullable String typeOf(SqlType type, ValueForm form) {
+        if (form.type() == SqlType.STRING && form.size() > 0) {
+            return "CHAR(" + form.size() + ")";
+        }
+        return Optional.ofNullable(form.declaration()).orElseGet(() -> typeOf(type));
+    }
+
     private static @Nullable String typeOf(SqlType type) {
         return switch (type) {
             case INTEGER, BIGINT, BOOLEAN, DATE, TIME, LOCAL_TIMESTAMP, TIMESTAMPTZ, INTERVAL -> type.sqlName();
+            case TIMESTAMP -> "TIMESTAMP";
             case NUMBER -> "NUMERIC";
             case DOUBLE -> "DOUBLE PRECISION";
             case JSON -> "JSONB";

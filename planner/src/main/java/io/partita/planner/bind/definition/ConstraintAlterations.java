@@ -108,11 +108,13 @@ final class ConstraintAlterations {
         });
         if (rule instanceof ConstraintClause.Unique unique) {
             List<String> columns = names(unique.columns(), sketch.isSqlTable() && sketch.keepsRules());
+            String name = clause.name()
+                    .map(Identifier::text)
+                    .orElseGet(() -> sketch.madeNames().ofUnique(columns, unique.included()));
+            sketch.notes.include(name, unique.included());
             add(
                     new TableConstraint.Unique(
-                            clause.name()
-                                    .map(Identifier::text)
-                                    .orElseGet(() -> sketch.madeNames().ofUnique(columns, unique.included())),
+                            name,
                             clause.isEnforced(),
                             0,
                             columns.stream().map(RuleText::ofName).toList(),

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.expression.ResolvedType;
@@ -81,18 +82,10 @@ final class SketchNotes {
         methods.remove(stored);
         included.remove(stored);
         idle.remove(stored);
-        List<String> columns =
-                index.projection().filter(clause -> clause.kind() == Statement.ProjectionKind.ALL).stream()
-                        .flatMap(clause -> clause.included().stream())
-                        .flatMap(column -> sketch.find(column).stream())
-                        .map(TableSketch.Slot::name)
-                        .toList();
-        if (!columns.isEmpty()
-                && sketch.isSqlTable()
-                && index.kind() == Statement.IndexKind.DEFAULT
-                && sketch.keepsRules()) {
-            included.put(stored, columns);
-        }
+        index.projection()
+                .filter(clause ->
+                        clause.kind() == Statement.ProjectionKind.ALL && index.kind() == Statement.IndexKind.DEFAULT)
+                .ifPresent(clause -> include(name, clause.included()));
         if (index.columns().stream().anyMatch(column -> column.order().isPresent()) && sketch.keepsRules()) {
             orders.put(
                     stored,
@@ -119,6 +112,17 @@ final class SketchNotes {
 
     private String text(Expression written) {
         return RuleText.renamed(StatementFormatter.format(sketch.scope().unqualified(written)), sketch.scope()::name);
+    }
+
+    /** Notes the columns after the INCLUDE of an index or a unique constraint. */
+    void include(String name, List<Identifier> written) {
+        List<String> columns = sketch.isSqlTable()
+                ? written.stream().map(column -> sketch.existing(column).name()).toList()
+                : List.of();
+        included.remove(TableKeys.indexName(name));
+        if (!columns.isEmpty() && sketch.keepsRules()) {
+            included.put(TableKeys.indexName(name), columns);
+        }
     }
 
     /** Whether an index names a column after INCLUDE. */

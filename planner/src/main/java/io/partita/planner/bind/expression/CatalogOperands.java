@@ -1,6 +1,7 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Arrows;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -107,12 +108,17 @@ public record CatalogOperands(ExpressionBinder expressions) {
         if (form.enumType() != null) {
             return prefix + form.enumType().name();
         }
-        String declared =
-                written instanceof Expression.Cast cast ? cast.type().name() : expressions.declaredType(value);
+        String declared = written instanceof Expression.Cast cast && !Arrows.isText(cast)
+                ? cast.type().name()
+                : expressions.declaredType(value);
         DeclaredType type = DeclaredType.of(Objects.requireNonNullElse(
-                declared, form.equals(ValueForm.SMALLINT) ? "SMALLINT" : form.equals(ValueForm.REAL) ? "REAL" : "ANY"));
+                declared,
+                Objects.requireNonNullElse(
+                        (form.element() == null ? form : form.ofElement()).declaration(),
+                        form.varyingLength() > 0 ? "VARCHAR" : "ANY")));
         SqlType single = Objects.requireNonNullElse(
-                form.element(), column.type() == SqlType.LIST ? SqlType.JSON : column.type());
+                form.element(),
+                column.type() == SqlType.LIST ? SqlType.JSON : form.isWhole() ? form.type() : column.type());
         return prefix
                 + PostgresqlType.of(
                                 single,

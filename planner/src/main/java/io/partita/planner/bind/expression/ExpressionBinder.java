@@ -621,7 +621,10 @@ public final class ExpressionBinder {
             operand = dialect().blank(operand);
         }
         List<Scalar> operands = new ArrayList<>();
-        boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
+        boolean isDeclared = cast.operand() instanceof Expression.Parameter parameter
+                && !parameter.declared().type().isEmpty();
+        boolean dropsZone = type == SqlType.TIMESTAMP
+                && (types.of(operand) == SqlType.TIMESTAMPTZ || (isDeclared && binding.has(Meaning.POSTGRESQL_TIMES)));
         operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.dialect.CheckedNumber;
 import io.partita.planner.model.dialect.DecimalOperator;
@@ -63,6 +64,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             AggregateFunction.VAR_SAMP,
             AggregateFunction.STDDEV_POP,
             AggregateFunction.STDDEV_SAMP);
+
+    /** The elements of their result have a type that also holds their other arguments. */
+    private static final Set<String> TAKING_ELEMENTS =
+            Set.of("ARRAY_APPEND", "ARRAY_PREPEND", "ARRAY_REMOVE", "ARRAY_REPLACE", "ARRAY_CAT");
 
     /** These give INTEGER in PostgreSQL. */
     private static final Set<String> COUNTING = Set.of(
@@ -239,17 +244,38 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     }
 
     /** A function that gives a list keeps the form of the array that it reads, or cuts a text into texts. */
-    private static ValueForm ofList(Scalar.Call call, IntFunction<ValueForm> operand) {
+    private ValueForm ofList(Scalar.Call call, IntFunction<ValueForm> operand) {
         if (call.function().symbol().equals("ARRAY_POSITIONS")) {
             return ValueForm.NONE.array(SqlType.INTEGER);
         } else if (call.function() instanceof LibraryFunction library
                 && library.signature().parameter(0).type().equals("STRING")) {
             return ValueForm.NONE.array(SqlType.STRING);
         }
-        return IntStream.range(0, call.operands().size())
-                .mapToObj(operand)
-                .filter(form -> form.element() != null)
-                .reduce(ValueForm.NONE, ValueForm::beside);
+        List<ValueForm> forms =
+                IntStream.range(0, call.operands().size()).mapToObj(operand).toList();
+        ValueForm array =
+                forms.stream().filter(form -> form.element() != null).reduce(ValueForm.NONE, ValueForm::beside);
+        boolean takesElements = !(call.function() instanceof LibraryFunction)
+                || TAKING_ELEMENTS.contains(call.function().symbol());
+        if (!takesElements || array.element() == null || array.element().stored() != AttributeType.N) {
+            return array;
+        }
+        ValueForm own = array.ofElement();
+        ValueForm common = IntStream.range(0, forms.size())
+                .filter(place -> forms.get(place).element() != null
+                        ? forms.get(place).element().stored() == AttributeType.N
+                        : types.of(call.operands().get(place)).stored() == AttributeType.N)
+                .mapToObj(place -> forms.get(place).element() == null
+                        ? forms.get(place)
+                        : forms.get(place).ofElement())
+                .reduce(own, ValueForm::beside);
+        // Each number keeps its own scale.
+        return common.equals(own)
+                        && (own.scale() == 0 || forms.stream().distinct().count() == 1)
+                ? array
+                : common.isWhole() || common.isFloating()
+                        ? common.array(common.type())
+                        : ValueForm.NONE.array(SqlType.NUMBER);
     }
 
     /** The form of an aggregate or a window function, if it says more than the type. */

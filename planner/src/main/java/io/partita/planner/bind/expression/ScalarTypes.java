@@ -163,7 +163,7 @@ public final class ScalarTypes {
                     : forms().of(scalar).varyingLength();
         } else if (call.function() == ScalarFunctions.CAST && castTarget(call) == SqlType.STRING) {
             return ScalarForms.number(call, 2);
-        } else if (call.function() == ScalarFunctions.NULLIF || call.function() instanceof SourceName) {
+        } else if (call.function() instanceof SourceName) {
             return varyingLength(call.operands().get(0));
         }
         List<Integer> lengths = call.function() != ScalarFunctions.COALESCE && call.function() != ScalarFunctions.CASE

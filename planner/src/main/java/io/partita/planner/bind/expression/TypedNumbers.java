@@ -77,6 +77,7 @@ public record TypedNumbers(ExpressionBinder expressions) {
         return switch (name) {
             case "PLUS", "MINUS", "TIMES", "DIVIDE" -> arithmetic(call, FloatOperator.valueOf(name));
             case "NEGATE", "ABS" -> inRange(call);
+
             case "SHIFT_LEFT", "SHIFT_RIGHT" ->
                 form(call).equals(ValueForm.INTEGER)
                         ? new Scalar.Call(DialectFunction.valueOf("INTEGER_" + name), operands)

@@ -177,7 +177,7 @@ public final class DefinitionText {
             } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
                         || !index.key().nullable().isEmpty()
-                        || !included(index).isEmpty()
+                        || !included(index.name()).isEmpty()
                         || (TableTraits.isSqlTable(table)
                                 && index.isGlobal()
                                 && rules.declarations().notes().orders().containsKey(index.name()))
@@ -273,6 +273,7 @@ public final class DefinitionText {
         } else {
             rule = constraint instanceof TableConstraint.Unique unique
                     ? "UNIQUE" + nulls(unique) + " (" + String.join(", ", unique.parts()) + ")"
+                            + included(TableKeys.indexName(unique.name()))
                     : "CHECK (" + spelling.ofRow().apply(((TableConstraint.Check) constraint).condition()) + ")";
         }
         return "CONSTRAINT " + spelt(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
@@ -300,7 +301,7 @@ public final class DefinitionText {
                                                 : part)
                                         .toList())
                 + (index.projection().equals(IndexProjection.ALL)
-                        ? included(index)
+                        ? included(index.name())
                         : " PROJECTION " + projection(index.projection()))
                 + TableKeys.uniqueOf(index, rules.constraints())
                         .map(DefinitionText::nulls)
@@ -309,8 +310,8 @@ public final class DefinitionText {
                 + (condition == null ? "" : " WHERE " + spelling.ofRow().apply(condition));
     }
 
-    private String included(IndexDefinition index) {
-        List<String> columns = rules.declarations().notes().included().get(index.name());
+    private String included(String index) {
+        List<String> columns = rules.declarations().notes().included().get(index);
         return columns == null ? "" : " INCLUDE " + names(columns);
     }
 

@@ -125,17 +125,12 @@ public final class RuleText {
 
     /** A text with other names for its columns. */
     public static String renamed(String text, Function<Identifier, String> names) {
-        return spelt(text, root -> ofName(names.apply(root)));
-    }
-
-    /** The same with names that have their quotes already. */
-    public static String spelt(String text, Function<Identifier, String> names) {
         StringBuilder renamed = new StringBuilder(text);
         List<Identifier> roots = roots(parse(text));
         roots.sort(Comparator.comparingInt(root -> -root.position().offset()));
         for (Identifier root : roots) {
             int begin = root.position().offset() - SELECT.length();
-            renamed.replace(begin, begin + root.position().length(), names.apply(root));
+            renamed.replace(begin, begin + root.position().length(), ofName(names.apply(root)));
         }
         return renamed.toString();
     }

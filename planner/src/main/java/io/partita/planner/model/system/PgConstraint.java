@@ -139,7 +139,7 @@ record PgConstraint(
         } else if (condition() != null) {
             body = "(" + PgText.expression(condition(), isPretty) + ")";
         } else {
-            body = (index.nullsAreEqual() ? "NULLS NOT DISTINCT " : "") + index.partList();
+            body = (index.nullsAreEqual() ? "NULLS NOT DISTINCT " : "") + index.partList() + index.included();
         }
         return kind() + " " + body + (isEnforced() ? "" : " NOT VALID");
     }

@@ -3,7 +3,6 @@ package io.partita.planner.model.system;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.VectorIndex;
-import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
@@ -198,10 +197,7 @@ record PgIndex(
     private static String spelt(String part) {
         String text = PgText.expression(part, false)
                 .replaceFirst("(?i)^to_tsvector\\(('\\w+'),", "to_tsvector($1::regconfig,");
-        return RuleText.column(part) != null
-                        || (RuleText.parse(text) instanceof Expression.FunctionCall && text.matches("(?s)\\w+\\(.*"))
-                ? text
-                : "(" + text + ")";
+        return RuleText.column(part) != null || text.matches("(?s)(?!CAST)\\w+\\(.*") ? text : "(" + text + ")";
     }
 
     /** The clause INCLUDE after a blank, or nothing. */

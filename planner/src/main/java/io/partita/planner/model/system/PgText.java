@@ -3,7 +3,6 @@ package io.partita.planner.model.system;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RuleText;
@@ -76,15 +75,10 @@ final class PgText {
         } else if (parsed instanceof Expression.FunctionCall call && RuleText.isSwitch(call)) {
             return expression(StatementFormatter.format(call.arguments().get(0)), isPretty);
         }
+        PgExpression spelling = new PgExpression(stored);
         String text = LOWER_CASE_WORDS
-                .matcher(NEXT_VALUE
-                        .matcher(RuleText.spelt(stored, root -> name(root.text())))
-                        .replaceFirst("nextval($1$2::regclass)"))
+                .matcher(NEXT_VALUE.matcher(spelling.text(parsed)).replaceFirst("nextval($1$2::regclass)"))
                 .replaceAll(word -> word.group(1) == null ? "$0" : word.group().toLowerCase(Locale.ROOT));
-        boolean isOperator = !Operands.of(parsed).isEmpty()
-                && !(parsed instanceof Expression.FunctionCall
-                        || parsed instanceof Expression.Cast
-                        || parsed instanceof Expression.ListLiteral);
-        return isOperator && !isPretty ? "(" + text + ")" : text;
+        return spelling.isOperator(parsed) && !isPretty ? "(" + text + ")" : text;
     }
 }

@@ -163,6 +163,21 @@ public record ValueForm(
         return type == SqlType.ANY && size > 0 && OF_TEXT.containsValue(this);
     }
 
+    /** The name of the type that has exactly this form, if a SQL type alone does not say it; otherwise null. */
+    public @Nullable String declaration() {
+        return equals(SMALLINT)
+                ? "SMALLINT"
+                : equals(REAL)
+                        ? "REAL"
+                        : equals(VECTOR)
+                                ? VectorValues.TYPE
+                                : OF_TEXT.entrySet().stream()
+                                        .filter(entry -> equals(entry.getValue()))
+                                        .map(Map.Entry::getKey)
+                                        .findFirst()
+                                        .orElse(null);
+    }
+
     public boolean isTextOfCatalog() {
         return equals(NAME) || equals(LETTER);
     }

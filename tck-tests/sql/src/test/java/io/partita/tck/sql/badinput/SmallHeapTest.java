@@ -263,6 +263,19 @@ class SmallHeapTest {
             fails(commonTables("SELECT a FROM @ x GROUP BY GROUPING SETS ((a), (a))", 40), "54001", "parts");
             fails("SELECT * FROM (SELECT " + list("a", ",", 10_001) + " FROM tab) x", "54001", "columns");
             fails("SELECT a FROM tab WHERE a IN (" + list("1", ",", 500_000) + ")", "42601", "words and signs");
+            String block = "DO $$ DECLARE s TEXT := REPEAT('x', 1000000); %s BEGIN %s; END $$";
+            fails(
+                    block.formatted("", "EXECUTE 'SELECT 1' USING " + list("LEFT(s, 999000 + #)", ",", 700)),
+                    "54P03",
+                    "values of the block");
+            fails(
+                    block.formatted("", "RAISE NOTICE '" + "% ".repeat(700) + "', " + list("s", ",", 700)),
+                    "54P03",
+                    "values of the block");
+            fails(
+                    block.formatted(list("v# TEXT := LEFT(s, 999000 + #);", " ", 700), "NULL"),
+                    "54P03",
+                    "values of the block");
         }
 
         private static void fails(String text, String sqlState, String words) {

@@ -86,23 +86,18 @@ class PeersTest {
     }
 
     /**
-     * Of the exceptions in {@code differences.md}, these statements meet the empty key, the scale of a parameter, a fraction of a day,
-     * a decimal parameter as a boolean, and an error that no row needs.
+     * Of the exceptions in {@code differences.md}, these statements meet the empty key, the scale of a parameter,
+     * and an error that no row needs.
      */
     private static boolean isListed(Drawn drawn, Effect ours, Effect theirs) {
         boolean hasFraction = drawn.parameters().stream()
                 .anyMatch(each -> each.parameter() instanceof BigDecimal number && number.scale() > 0);
-        boolean isFlag = drawn.parameters().stream()
-                        .anyMatch(each -> each.parameter() instanceof BigDecimal
-                                && each.literal().equals("1"))
-                && theirs.refusal().matches("42804 .* types (numeric and boolean|boolean and numeric) .*");
+
         boolean mayBeUnneeded =
                 drawn.text().matches(".* (AND|OR) .*") || theirs.rows().equals(List.of("0 rows"));
         boolean isOfValue =
                 ours.refusal().matches("220(01|03|23) .*") || theirs.refusal().matches("2200[37] .*");
         return ours.refusal().contains("empty")
-                || theirs.refusal().matches("42883 .*: (date [+-] numeric|numeric \\+ date)")
-                || isFlag
                 || (mayBeUnneeded && isOfValue)
                 || (hasFraction && ours.withoutZeros().agreesWith(theirs.withoutZeros()));
     }

@@ -72,6 +72,7 @@ final class CatalogScript {
             ALTER TABLE $T $A, $A, $A
             CREATE INDEX ON $T ($C)
             CREATE INDEX ON $T (lower(s), ($C + $N))
+            CREATE INDEX ON $T (s DESC) INCLUDE ($F) WHERE $C > $N AND s ~ '^r'
             CREATE UNIQUE INDEX IF NOT EXISTS $I ON $T (id, s)
             ALTER INDEX IF EXISTS one_a_idx RENAME TO $I
             DROP INDEX IF EXISTS $K
@@ -106,6 +107,10 @@ final class CatalogScript {
             ALTER a DROP DEFAULT
             ALTER $C SET NOT NULL
             ADD UNIQUE ($C)
+            ADD UNIQUE (s, id) INCLUDE ($F)
+            ADD "user" JSONB CHECK ("user" ->> 'name' <> '' AND NOT "user" ? 'secret')
+            ALTER m SET DEFAULT 'glad'
+            ALTER m TYPE TEXT
             ADD CHECK ($C < $N00)
             ADD CONSTRAINT $J CHECK (id > 0)
             ADD FOREIGN KEY ($C) REFERENCES $U

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -16,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -38,6 +40,17 @@ class SeededCatalogsTest {
     private static final String SETTINGS = "?dialect=postgresql";
     private static final Pattern LENIENT =
             Pattern.compile("INSERT|UPDATE|SELECT id|CREATE( OR REPLACE)? VIEW|CREATE UNIQUE INDEX IF");
+    private static final String CONSTRAINTS =
+            " FROM pg_constraint k JOIN (SELECT c.oid, relname " + CatalogScript.RELATIONS + ") r ON r.oid = conrelid";
+    private static final String INDEXES =
+            " FROM pg_indexes WHERE schemaname = 'public' AND (tablename, indexname) NOT IN (SELECT relname, conname"
+                    + CONSTRAINTS + " WHERE contype IN ('p', 'u'))";
+    private static final String DEFINITIONS =
+            "SELECT format('ALTER TABLE %I ADD CONSTRAINT %I %s', relname, conname, pg_get_constraintdef(k.oid))"
+                    + CONSTRAINTS + " UNION ALL SELECT indexdef" + INDEXES;
+    private static final String REMOVALS =
+            "SELECT format('ALTER TABLE %I DROP CONSTRAINT IF EXISTS %I CASCADE', relname, conname)" + CONSTRAINTS
+                    + " UNION ALL SELECT format('DROP INDEX %I CASCADE', indexname)" + INDEXES;
     private static final List<String> FAILED = List.of("failed");
 
     @Test
@@ -105,6 +118,7 @@ class SeededCatalogsTest {
                     }
                 }
                 survey(migrator);
+                reload();
             }
             try (Client source = new Client(url);
                     Client copy = new Client(newDatabase())) {
@@ -147,6 +161,45 @@ class SeededCatalogsTest {
                         client,
                         "SELECT * FROM \"" + name.substring("relname=".length()).strip() + '"');
             }
+        }
+
+        /** The texts of the constraints and indexes make in PostgreSQL what the script has made there. */
+        private void reload() throws SQLException {
+            List<String> expected = definitions(judge);
+            List<String> texts = definitions(migrator);
+            judge.setAutoCommit(false);
+            try (Statement statement = judge.createStatement()) {
+                for (String removal : column(judge, REMOVALS)) {
+                    statement.execute(removal);
+                }
+                for (String text : texts) {
+                    assertThatCode(() -> statement.execute(text))
+                            .as(() -> history + "\nthen " + text)
+                            .doesNotThrowAnyException();
+                }
+                assertThat(definitions(judge)).as(history::toString).containsExactlyInAnyOrderElementsOf(expected);
+            } finally {
+                judge.rollback();
+                judge.setAutoCommit(true);
+            }
+        }
+
+        /** Foreign keys come last. */
+        private static List<String> definitions(Connection client) throws SQLException {
+            return column(client, DEFINITIONS).stream()
+                    .sorted(Comparator.comparing(text -> text.contains(" FOREIGN KEY ")))
+                    .toList();
+        }
+
+        private static List<String> column(Connection client, String query) throws SQLException {
+            List<String> values = new ArrayList<>();
+            try (Statement statement = client.createStatement();
+                    ResultSet rows = statement.executeQuery(query)) {
+                while (rows.next()) {
+                    values.add(rows.getString(1));
+                }
+            }
+            return values;
         }
 
         private boolean noted(String sql) {
