@@ -76,7 +76,7 @@ class FormatterTest {
                     rollback work to savepoint a                 | ROLLBACK TO a
                     explain (format text) select 1               | EXPLAIN SELECT 1
                     create table t (a int, primary key (a))      | CREATE TABLE t (a INT, PRIMARY KEY (a))
-                    create table t (a time (3) with time zone)   | CREATE TABLE t (a TIME(3) WITH TIME ZONE)
+                    create table t (a time (3) with time zone)   | CREATE TABLE t (a TIMETZ(3))
                     desc table t                                 | DESCRIBE t
                     """)
     void isPrintedInItsShortestForm(String text, String printed) {

@@ -204,7 +204,7 @@ final class RandomStatements {
                         : new Statement.CopyOption("FORCE_NULL", Optional.empty(), dice.list(0, 2, dice::name), NONE));
         return dice.chance(50)
                 ? new Statement.CopyFrom(dice.name(), dice.list(0, 3, dice::name), options, NONE)
-                : new Statement.CopyTo(queries.query(2), options, NONE);
+                : new Statement.CopyTo(queries.query(2), Optional.empty(), options, NONE);
     }
 
     private Insert insert() {

@@ -157,13 +157,13 @@ class BinaryCopyTest {
     @Test
     void theStandInsAreStillRead() throws IOException, SQLException {
         run(ours, "CREATE TABLE copied (id INT PRIMARY KEY, m MONEY, i INET, a INET[], b BIT(32), o OID)");
-        String rows = "1,0.00,::1,{::2},5,7/2,12.34,unknown,{none},1,-1";
+        String rows = "1,0.00,::1,{::2},5,7/2,12.34,10.0.0.1,{10.0.0.2},1,-1";
         assertThat(
                         load(
                                 ours,
                                 export(
                                         theirs,
-                                        "(VALUES (1, 0.00, '::1', ARRAY['::2'], 5::int8, 7::int8), (2, 12.34, 'unknown', ARRAY['none'], 1, -1))")))
+                                        "(VALUES (1, 0.00, '::1', ARRAY['::2'], 5::int8, 7::int8), (2, 12.34, '10.0.0.1', ARRAY['10.0.0.2'], 1, -1))")))
                 .isEqualTo(rows);
         assertThat(load(ours, export(ours, "copied"))).isEqualTo(rows);
         assertThat(export(ours, "(SELECT i::text, m::numeric(19,2) FROM copied WHERE id = 1)"))

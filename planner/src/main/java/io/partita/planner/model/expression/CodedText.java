@@ -33,6 +33,9 @@ public enum CodedText implements ScalarFunction {
     MACADDR(ValueForm.MACADDR, "08:00:2b:01:02:03"),
     TIMETZ(ValueForm.TIMETZ, "09:30:00+02");
 
+    /** The parser reads 24:00 as midnight. */
+    private static final String END_OF_DAY = "24:";
+
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .appendPattern("H:mm[:ss]")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
@@ -82,7 +85,7 @@ public enum CodedText implements ScalarFunction {
                             BinaryAddresses.read(
                                     BinaryAddresses.write(written, this == CIDR).flip(), this == CIDR);
                         case MACADDR -> BinaryAddresses.readMac(BinaryAddresses.writeMac(written));
-                        case TIMETZ -> spelt(time(written, arguments));
+                        case TIMETZ -> spelt(time(written, arguments), written.startsWith(END_OF_DAY));
                     });
         } catch (IllegalArgumentException | DateTimeException malformed) {
             if (arguments.has(Meaning.STRICT_TYPES)) {
@@ -101,9 +104,10 @@ public enum CodedText implements ScalarFunction {
                 : LocalTime.from(time).atOffset(arguments.timeZone().getRules().getOffset(arguments.now()));
     }
 
-    private static String spelt(OffsetTime time) {
+    private static String spelt(OffsetTime time, boolean endsDay) {
         String offset = time.getOffset().getId();
-        return StoredTimeText.of(time.toLocalTime()) + (offset.equals("Z") ? "+00" : offset.replaceFirst(":00$", ""));
+        return (endsDay ? END_OF_DAY + "00:00" : StoredTimeText.of(time.toLocalTime()))
+                + (offset.equals("Z") ? "+00" : offset.replaceFirst(":00$", ""));
     }
 
     @Override
@@ -158,7 +162,7 @@ public enum CodedText implements ScalarFunction {
             }
             try {
                 return (this == OF_TIME
-                                ? digits(time(text, arguments))
+                                ? digits(time(text, arguments), text.startsWith(END_OF_DAY))
                                 : digits(BinaryAddresses.write(text, false).array()))
                         + " " + text;
             } catch (IllegalArgumentException | DateTimeException malformed) {
@@ -166,9 +170,12 @@ public enum CodedText implements ScalarFunction {
             }
         }
 
-        private static String digits(OffsetTime time) {
+        private static String digits(OffsetTime time, boolean endsDay) {
             long west = ZoneOffset.MAX.getTotalSeconds() - time.getOffset().getTotalSeconds();
-            return "%015d%06d".formatted(time.toLocalTime().toNanoOfDay() + west * NANOS_OF_SECOND, west);
+            long nanos = endsDay
+                    ? LocalTime.MAX.toNanoOfDay() + 1
+                    : time.toLocalTime().toNanoOfDay();
+            return "%015d%06d".formatted(nanos + west * NANOS_OF_SECOND, west);
         }
 
         private static String digits(byte[] binary) {
