@@ -73,6 +73,7 @@ final class LikeClause {
                     null);
             slot.userType = original.userType;
             slot.alias = original.alias;
+            slot.defaultType = original.defaultType;
             slot.generated = includes(LikePart.GENERATED) ? original.generated : null;
             sketch.columns.add(slot);
             if (column.byDefault() instanceof ColumnDefault.Identity serial && sharesSequence()) {
@@ -116,23 +117,22 @@ final class LikeClause {
                 : Optional.empty();
     }
 
-    /** Checks keep their names. Indexes get new ones, because DROP INDEX names no table. */
     void copyRules() {
         for (TableConstraint constraint : source.constraints) {
             if (constraint instanceof TableConstraint.Check && includes(LikePart.CONSTRAINTS)) {
                 sketch.constraints.add(constraint);
             } else if (constraint instanceof TableConstraint.Unique unique && includes(LikePart.INDEXES)) {
-                sketch.constraints.add(unique.with(
-                        unique.isIndex()
-                                ? indexName(unique.name(), unique.parts())
-                                : sketch.madeNames()
-                                        .ofKey(
-                                                unique.parts().stream()
-                                                        .flatMap(part -> RuleText.columns(part).stream())
-                                                        .distinct()
-                                                        .toList(),
-                                                "key"),
-                        TableConstraint.NO_GUARDS));
+                String name = unique.isIndex()
+                        ? indexName(unique.name(), unique.parts())
+                        : sketch.madeNames()
+                                .ofUnique(
+                                        unique.parts().stream()
+                                                .flatMap(part -> RuleText.columns(part).stream())
+                                                .distinct()
+                                                .toList(),
+                                        included(unique.name()));
+                sketch.constraints.add(unique.with(name, TableConstraint.NO_GUARDS));
+                sketch.notes.copy(source.notes, unique.name(), name);
             }
         }
         if (includes(LikePart.INDEXES)) {
@@ -144,15 +144,17 @@ final class LikeClause {
                     && !Ordering.isKeyIndex(index)
                     && TableKeys.uniqueOf(index, source.constraints).isEmpty()) {
                 List<String> parts = TableKeys.parts(index.key().attributes(), source.packed);
+                String name = TableKeys.indexName(indexName(index.name(), parts));
                 new IndexLayout(sketch)
                         .add(
                                 new IndexLayout.Declared(
-                                        TableKeys.indexName(indexName(index.name(), parts)),
+                                        name,
                                         parts,
                                         TableKeys.condition(index.key(), source.packed),
                                         index.projection()),
                                 Ordering.isOrdered(index.key()),
                                 like.position());
+                sketch.notes.copy(source.notes, index.name(), name);
             }
         }
     }
@@ -166,15 +168,10 @@ final class LikeClause {
                                         : new Expression.PathExpression(
                                                 name(RuleText.column(part)), List.of(), like.position()))
                                 .toList(),
-                        source
-                                .before
-                                .rules()
-                                .declarations()
-                                .notes()
-                                .included()
-                                .getOrDefault(TableKeys.indexName(original), List.of())
-                                .stream()
-                                .map(this::name)
-                                .toList());
+                        included(original));
+    }
+
+    private List<Identifier> included(String index) {
+        return source.notes.included(index).stream().map(this::name).toList();
     }
 }

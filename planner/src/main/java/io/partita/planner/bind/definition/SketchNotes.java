@@ -125,9 +125,23 @@ final class SketchNotes {
         }
     }
 
+    /** The columns after the INCLUDE of an index. */
+    List<String> included(String index) {
+        return included.getOrDefault(TableKeys.indexName(index), List.of());
+    }
+
+    /** Gives the copy of another table's index the directions and the INCLUDE of the original. */
+    void copy(SketchNotes source, String original, String copy) {
+        if (sketch.keepsRules()) {
+            orders.compute(TableKeys.indexName(copy), (name, old) -> source.orders.get(TableKeys.indexName(original)));
+            included.compute(
+                    TableKeys.indexName(copy), (name, old) -> source.included.get(TableKeys.indexName(original)));
+        }
+    }
+
     /** Whether an index names a column after INCLUDE. */
     boolean includes(String index, String column) {
-        return included.getOrDefault(TableKeys.indexName(index), List.of()).contains(column);
+        return included(index).contains(column);
     }
 
     /** Follows renamed columns. */

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 
@@ -46,10 +47,17 @@ final class ConcatenationBinder {
                 && !left.isPlainText()
                 && !right.isPlainText()) {
             return DocumentConcatenation.JSON.of(json(left), json(right));
-        } else if (types.contains(SqlType.BINARY)) {
+        } else if (types.contains(SqlType.BINARY) && !makesText(left) && !makesText(right)) {
             return DocumentConcatenation.BINARY.of(bytes(left, right), bytes(right, left));
         }
         return ScalarFunctions.CONCATENATE.of(text(left), text(right));
+    }
+
+    /** In PostgreSQL, bytes beside a value of a text type are joined as their text. */
+    private boolean makesText(Side side) {
+        return expressions.binding().has(Meaning.STRICT_TYPES)
+                && side.type() == SqlType.STRING
+                && !(side.written() instanceof StringLiteral || side.written() instanceof Expression.Parameter);
     }
 
     private Side side(Expression written) {

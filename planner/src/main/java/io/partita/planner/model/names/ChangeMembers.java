@@ -96,7 +96,8 @@ public record ChangeMembers(SqlTable table, boolean isKey) {
     public @Nullable ColumnDescription describe(String attribute) {
         return table.column(attribute)
                 .filter(column -> !isKey || table.primaryKey().contains(attribute))
-                .map(column -> new ColumnDescription(attribute, column.type(), table.name(), attribute))
+                .map(column -> new ColumnDescription(attribute, column.type(), table.name(), attribute)
+                        .withForm(table.form(attribute)))
                 .orElse(null);
     }
 

@@ -51,6 +51,14 @@ class SeededCatalogsTest {
     private static final String REMOVALS =
             "SELECT format('ALTER TABLE %I DROP CONSTRAINT IF EXISTS %I CASCADE', relname, conname)" + CONSTRAINTS
                     + " UNION ALL SELECT format('DROP INDEX %I CASCADE', indexname)" + INDEXES;
+    private static final Pattern TWIN_SEQUENCE =
+            Pattern.compile("(?i)CREATE TABLE( IF NOT EXISTS)? \"?two\\b.*(SERIAL|LIKE)");
+    private static final String TWIN_SEQUENCES = "SELECT 1 FROM pg_class WHERE relkind = 'S' AND relname ILIKE 'two%'";
+    private static final String RENAMED_IN_INDEXES =
+            "SELECT 1 FROM pg_index JOIN pg_attribute part ON part.attrelid = indexrelid"
+                    + " JOIN pg_attribute own ON own.attrelid = indrelid AND own.attnum = indkey[part.attnum - 1]"
+                    + " WHERE part.attname <> own.attname AND NOT indisprimary AND indrelid IN (SELECT c.oid "
+                    + CatalogScript.RELATIONS + ")";
     private static final List<String> FAILED = List.of("failed");
 
     @Test
@@ -203,9 +211,17 @@ class SeededCatalogsTest {
         }
 
         private boolean noted(String sql) {
-            boolean isDone = agree(migrator, sql);
+            boolean isDone = !makesAnotherName(sql) && agree(migrator, sql);
             history.append(isDone ? sql + "; " : "");
             return isDone;
+        }
+
+        /** The manual has both cases: sequences that differ only by case, and the copy of an index whose column was renamed. */
+        private boolean makesAnotherName(String sql) {
+            return (TWIN_SEQUENCE.matcher(sql).lookingAt()
+                            && !result(judge, TWIN_SEQUENCES).isEmpty())
+                    || (sql.contains("(LIKE ")
+                            && !result(judge, RENAMED_IN_INDEXES).isEmpty());
         }
 
         private boolean agree(Connection client, String sql) {
@@ -214,6 +230,9 @@ class SeededCatalogsTest {
             if (ofJudge.contains("does not exist") && LENIENT.matcher(sql).lookingAt()) {
                 // A query finds a name in any case, and IF NOT EXISTS does not look at the columns of an index that
                 // exists.
+                return false;
+            } else if (ofJudge.endsWith(" twice")) {
+                // Of two changes of one column's type, Partita takes the last.
                 return false;
             }
             List<String> actual = result(client, sql);

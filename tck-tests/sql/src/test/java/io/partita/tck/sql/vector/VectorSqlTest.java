@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.partita.parser.script.ScriptReader;
 import io.partita.tck.sql.estimates.Client;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,6 +90,34 @@ class VectorSqlTest {
     void theOrderIsThatOfTheDistancesWhetherOrNotTheVectorIsRead(String query, String ids) throws SQLException {
         assertThat(ids("SELECT " + query)).isEqualTo(ids);
         assertThat(plan("SELECT " + query)).contains("VectorSearch items.near");
+    }
+
+    @Test
+    void theMetadataDescribesVectorsAndTheirIndexes() throws SQLException {
+        DatabaseMetaData catalog = client.statement().getConnection().getMetaData();
+        try (ResultSet rows = client.statement().executeQuery("SELECT e FROM items WHERE id = 1");
+                ResultSet columns = catalog.getColumns(null, null, "items", "e");
+                ResultSet indexes = catalog.getIndexInfo(null, null, "items", false, true)) {
+            assertThat(rows.next() && columns.next()).isTrue();
+            assertThat(rows.getMetaData().getColumnClassName(1))
+                    .isEqualTo(rows.getObject(1).getClass().getName());
+            assertThat(rows.getMetaData().getColumnType(1)).isEqualTo(columns.getInt("DATA_TYPE"));
+            List<String> parts = new ArrayList<>();
+            while (indexes.next()) {
+                parts.add(indexes.getString("INDEX_NAME") + "." + indexes.getString("COLUMN_NAME"));
+            }
+            assertThat(parts).contains("near.e", "near.label", "near.tenant");
+        }
+    }
+
+    @Test
+    void aLiteralBesideAVectorIsOneAndAnIndexTakesAnyName() throws SQLException {
+        assertThat(ids("SELECT CAST('[1,2,3]' AS vector) = '[1, 2, 3.0]' AND '[1,2]' <> CAST('[1,3]' AS vector)"))
+                .isEqualTo("true");
+        client.run("CREATE TABLE sizes (id INT PRIMARY KEY, \"maß\" vector(2))");
+        client.run("CREATE INDEX ON sizes USING hnsw (\"maß\" vector_l2_ops)");
+        assertThat(plan("SELECT id FROM sizes ORDER BY \"maß\" <-> '[0,0]' LIMIT 1"))
+                .contains("VectorSearch");
     }
 
     @Test

@@ -1,0 +1,51 @@
+-- Text without case, addresses, times with a zone, and what is refused rather than computed wrongly.
+create extension citext
+create table mix (id int primary key, m citext, t text, ip inet, net cidr, mac macaddr unique, z timetz, ch char(4), n numeric, ts timestamp, tz timestamptz, b bytea, r real)
+set timezone='Europe/Berlin'
+insert into mix values (1,'Ann','ann','10.0.0.200','10.1/16','08-00-2B-01-02-03','10:00+02','ab',1e30,'2024-03-31 02:30','2024-03-31 02:30','a',1.1),(2,'ANN','ab  ','10.0.0.9/32','10.0.0.0/8','0800.2b01.0204','09:00:00.5Z','ab',1e-9,'2024-10-27 02:30','2024-10-27 02:30','\x00ff',2),(3,'bob','','FE80:0::1','9.0.0.0/8',null,'08:30','',0,null,null,null,null),(4,null,'ab','10.0.0.9/8',null,null,'08:00+00:00','ab',null,null,null,'',null)
+select * from mix order by id
+insert into mix (id, mac) values (9, '08:00:2b:01:02:03')
+insert into mix (id, ip) values (9, 'junk')
+select count(distinct m), count(distinct coalesce(m,'')), count(distinct m::text), count(distinct t::citext), lower(min(m)), max(m) from mix
+select lower(m), count(*) from mix group by m order by m
+select lower(m), count(*) from mix group by rollup(m) order by m, 2
+select count(*) from (select distinct m from mix order by m) x
+select count(*) from (select distinct on (m) m from mix order by m) x
+select count(*) from (select m from mix union select 'BOB') x
+select count(*) from (select m from mix union select m from mix) x
+select count(*) from (select m from mix union select t from mix) x
+select count(*) from (select m from mix intersect select 'aNN'::citext) x
+select count(*) from (select m from mix except select 'aNN') x
+select id, count(*) over (partition by m), rank() over (order by m) from mix order by id
+select id from mix where coalesce(m,'') = 'ann' order by 1
+select id from mix where t::citext = 'ANN' order by 1
+select id, m = t, m = 'aNN'::text, m = 'aNN', m in ('aNn','x'), m like 'a%', nullif(m,'ann'), case m when 'aNN' then 1 end, greatest(m,'B'), m = any(array['aNN']::citext[]), m is distinct from 'ann', m = lower(m) from mix order by 1
+select id from mix where m in (select t from mix) order by 1
+select id from mix where m in (select m from mix where id = 1) order by 1
+select id from mix where 'aNN' in (select m from mix) order by 1
+select a.id, b.id from mix a join mix b using (m) order by 1,2
+select id from (select id, max(m) mm from mix group by id) x where mm = 'aNN' order by 1
+select string_agg(id::text, ',' order by m desc, id), count(*) filter (where m = 'ann') from mix
+select m from mix group by m having m = 'BOB'
+DO $$ declare v citext := 'X'; a inet := '10.0.0.1/32'; begin raise notice '% % %', v = 'x', a, a < '10.0.0.02'; end $$
+select id, ip between '10.0.0.1' and '10.0.0.99', ip = 'fe80::0:1', ip in ('10.0.0.9/32'), ip > net, mac = '08002b010203', z < '08:30+00', z = '10:00:00+02:00', greatest(ip, '10.0.0.10') from mix order by ip
+select min(ip), max(ip), min(z), max(z) from mix
+select id, rank() over (order by net) from mix order by z
+select distinct ip from mix order by ip desc
+select id from mix where ip > all (select ip from mix where id = 2) order by 1
+select id, ch = t, ch = 'ab  ', ch = 'ab  '::text, ch = 'ab '::varchar, t = ch, ch < t, ts = tz, ts < tz from mix order by 1
+select id from mix where t in (select ch from mix) order by 1
+select id from mix where ch in (select t from mix where id = 2) order by 1
+select sum(n) from mix --> 22003
+select sum(n) from mix WHERE id > 1
+select string_agg(b, '' order by id), string_agg(b, '\x01' order by id) from mix
+select r * '10' from mix order by id
+select (array[[1,2],[3,4]])[1:2][2] --> 0AP02
+select (array[[1,2],[3,4]])[1:2][1:1] --> 0AP02
+select ((array[1,2,3])[2:3])[1]
+select (array[[1,2],[3,4]])[1][1:1] --> 0AP02
+create table x_of_words (a text collate "en-x-icu") --> 0AP02
+create table x2_of_words (a text collate "C", b text collate pg_catalog."default")
+create table typo (a interger[])
+select timetz '10:00+02', '10:00'::time with time zone, current_time::timetz is null
+select t || b, b || t, b || 'x', 'x'::text || b, b || b from mix order by id
