@@ -49,3 +49,5 @@ create table x2_of_words (a text collate "C", b text collate pg_catalog."default
 create table typo (a interger[])
 select timetz '10:00+02', '10:00'::time with time zone, current_time::timetz is null
 select t || b, b || t, b || 'x', 'x'::text || b, b || b from mix order by id
+select lower(m), (select count(*) from mix other where other.m = mix.m) from mix group by m order by 1
+select lower(m), (select count(*) from mix other where other.m = mix.m) from mix group by rollup(m) order by 1, 2 --> 0AP02

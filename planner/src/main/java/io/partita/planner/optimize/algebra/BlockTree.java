@@ -9,6 +9,7 @@ import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -108,12 +109,29 @@ final class BlockTree {
                     return i;
                 } else if (TimeComparison.unsorted(keys.get(i)) instanceof Scalar.Column interval
                         && block.fields().get(interval.index()).equals(field)) {
-                    return keys.size() + block.grouping().calls().indexOf(AggregateCall.oneOf(interval));
+                    return oneOfGroup(i, AggregateCall.oneOf(interval, true));
+                } else if (keys.get(i) instanceof Scalar.Call call
+                        && call.operands().size() == 1
+                        && call.operands().get(0) instanceof Scalar.Column text
+                        && call.equals(FoldedCase.of(text))
+                        && block.fields().get(text.index()).equals(field)) {
+                    return oneOfGroup(i, AggregateCall.oneOf(text, false));
                 }
             }
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
                     "a subquery reads a column of the query around it that is not in that query's GROUP BY");
+        }
+
+        /** The column of the value that a group shows in place of its key. It has that value even where a grouping set leaves the key out. */
+        private int oneOfGroup(int key, AggregateCall call) {
+            BoundRelation.Grouping grouping = block.grouping();
+            if (grouping.sets().stream().anyMatch(set -> !set.contains(key))) {
+                throw new QueryException(
+                        QueryErrorCode.NOT_SUPPORTED,
+                        "a subquery cannot read an interval or a CITEXT that a grouping set leaves out; group in a derived table, and put the subquery outside of it");
+            }
+            return grouping.keys().size() + grouping.calls().indexOf(call);
         }
 
         /** What a key is made of: dates and times are grouped in the one form that they have. */
