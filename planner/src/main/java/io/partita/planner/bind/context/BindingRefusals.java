@@ -43,7 +43,7 @@ public final class BindingRefusals {
                 hint.position());
     }
 
-    /** @param rest follows the name in the message */
+    /** Refuses a type, with more words after its name. */
     public static QueryException unknownType(String name, String rest, Position position) {
         return new QueryException(QueryErrorCode.UNKNOWN_INDEX, "there is no type " + name + rest, position);
     }

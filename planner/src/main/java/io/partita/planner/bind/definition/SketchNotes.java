@@ -14,6 +14,8 @@ import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.IdleIndex;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.session.Execution;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +31,12 @@ final class SketchNotes {
     /** The types for which TEXT stands in, without their rules. */
     private static final Set<String> STORED_AS_TEXT = Set.of("XML", "CITEXT");
 
+    /** The kinds of text whose rules hold only in a SQL table. */
+    private static final Set<String> OF_SQL_TABLES =
+            Set.of("CITEXT", FoldedCase.TYPE, "INET", "CIDR", "MACADDR", "TIMETZ");
+
     private final TableSketch sketch;
+
     private final Map<String, List<String>> orders;
     private final Map<String, String> methods;
     private final Map<String, String> comments;
@@ -64,6 +71,16 @@ final class SketchNotes {
         TypeName single = type.element().orElse(type);
         String alias = alias(type);
         slot.alias = null;
+        if (!sketch.isSqlTable() && OF_SQL_TABLES.contains(single.name())) {
+            sketch.binding
+                    .warnings()
+                    .add(
+                            new Execution.Warning(
+                                    Execution.Warning.OTHER_TYPE,
+                                    "a document table compares a column of " + single.name()
+                                            + " as plain text, because other programs write it too; use a SQL table for the rules of that type"));
+        }
+
         if (alias == null) {
             return;
         } else if (!alias.contains("SERIAL")) {
