@@ -77,7 +77,7 @@ final class SketchNotes {
                     .add(
                             new Execution.Warning(
                                     Execution.Warning.OTHER_TYPE,
-                                    "a document table compares a column of " + single.name()
+                                    "a document table compares a column of " + (alias == null ? single.name() : alias)
                                             + " as plain text, because other programs write it too; use a SQL table for the rules of that type"));
         }
 

@@ -171,7 +171,8 @@ public enum CodedText implements ScalarFunction {
         }
 
         private static String digits(OffsetTime time, boolean endsDay) {
-            long west = ZoneOffset.MAX.getTotalSeconds() - time.getOffset().getTotalSeconds();
+            long west =
+                    (long) ZoneOffset.MAX.getTotalSeconds() - time.getOffset().getTotalSeconds();
             long nanos = endsDay
                     ? LocalTime.MAX.toNanoOfDay() + 1
                     : time.toLocalTime().toNanoOfDay();
