@@ -55,3 +55,13 @@ DO $$ DECLARE m nosuch; BEGIN END $$
 DO $$ DECLARE j jsonb := '{"a":[1]}'; t text; n numeric; b boolean; BEGIN j := j->'a'; raise notice '%', j; n := j->0; raise notice '%', n; j := to_jsonb('5'::text); raise notice '%', j; j := array[1,2]::text::jsonb; END $$
 DO $$ DECLARE d date := now(); id int := 1; BEGIN perform 1 from price where id = id; END $$
 DO $$ DECLARE ia int[] := array[1,2]; n int; BEGIN select count(*) into n from price where id = any(ia); raise notice '%', n; execute 'select count(*) from price where id = any($1) and id in ($2) limit $2' into n using ia, 1; raise notice '%', n; for i in 1..2 loop i := 7; raise notice '%', i; end loop; if 't' then raise notice 'y'; end if; if 1 then raise notice 'y'; end if; END $$
+CREATE TABLE obj (id int PRIMARY KEY)
+DO $$ DECLARE t regclass := 'obj'; o oid := t; n name := 'x'; y regtype := 'int4'; r record; c int; BEGIN raise notice '% % % % %', t, n, y, EXISTS (SELECT 1 FROM pg_class WHERE oid = t), o = t::oid; t := o; raise notice '%', t; t := to_regclass('nosuch'); raise notice '%', t; execute 'select count(*) from pg_class where oid = $1' into c using 'obj'::regclass; raise notice '%', c; for r in select oid::regclass t from pg_class where relname = 'obj' loop select count(*) into c from pg_constraint where conrelid = r.t; raise notice '% %', c, format('%s', r.t); execute 'insert into ' || r.t || ' values (1)'; end loop; END $$
+DO $$ DECLARE t regclass := 'nosuch'; BEGIN END $$
+DO $$ DECLARE v varchar(2); BEGIN v := 'abc'; exception when others then raise notice '%', sqlstate; END $$
+create table big (id int primary key, s text, v varchar(2))
+DO $$ BEGIN insert into big values (1, '', 'abc'); exception when others then raise notice '%', sqlstate; END $$
+DO $$ BEGIN insert into big values (1, repeat('x', 500000)); exception when others then null; END $$ --> 22001
+DO $$ DECLARE s text; BEGIN s := repeat('x', 2000000); exception when others then null; END $$ --> 22001
+DO $$ BEGIN create table lost (n name); exception when others then null; END $$ --> 0AP02
+select max(concat(obj)), max(format('%s', obj)) from obj

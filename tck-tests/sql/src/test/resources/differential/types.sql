@@ -51,3 +51,20 @@ select timetz '10:00+02', '10:00'::time with time zone, current_time::timetz is 
 select t || b, b || t, b || 'x', 'x'::text || b, b || b from mix order by id
 select lower(m), (select count(*) from mix other where other.m = mix.m) from mix group by m order by 1
 select lower(m), (select count(*) from mix other where other.m = mix.m) from mix group by rollup(m) order by 1, 2 --> 0AP02
+create table nets (id int primary key, ip inet, net cidr, ips inet[], e citext, es citext[], z timetz(0), mac macaddr)
+insert into nets values (1, '10.0.0.1', '10.0.0.1', '{10.0.0.1/32}', 'Bob@X.org', '{Ab,cd}', '10:00:00.6+02', 'aa:bb:cc:dd:ee:ff'), (2, '9.0.0.1', '9.0.0.0/8', null, 'ann', '{}', '10:00+02', null)
+select id, ip = net, net = ip, ip <= net, ip in (select net from nets), net in (select ip from nets), ip >= all (select net from nets), z from nets order by 1
+select count(*) from (select ip from nets intersect select net from nets) x
+select count(*) from nets a join nets b on a.ip = b.net
+select count(*) from (SELECT '10.0.0.9'::inet UNION SELECT '10.0.0.9/32') x
+SELECT count(*) FROM (VALUES ('10.0.0.9'::inet),('10.0.0.9/32')) v(a) WHERE a = '10.0.0.9'
+select coalesce(NULL::macaddr,'AABBCCDDEEFF'), coalesce(net, ip), coalesce(mac, '00-00-00-00-00-01'), case when id = 1 then ip else '1.1.1.1/32' end, greatest(ip, net) from nets order by id
+SELECT CASE WHEN false THEN '1.1.1.1'::inet ELSE 'junk' END
+SELECT 'A' = ANY('{a}'::citext[]), ARRAY['a'::citext] = ARRAY['A'::citext], '{10.0.0.1/32}'::inet[]::text, '10.0.0.1' = any('{10.0.0.1/32}'::inet[])
+select 'AB' = any(es), 'AB' <> all(es), es @> '{AB}', es && array['CD']::citext[], array_position(es, 'CD'), es = '{ab,CD}', ips @> '{10.0.0.1/32}', '10.0.0.1/32' = any(ips), array_remove(ips, '10.0.0.1/32'), ips, e = any(array['BOB@x.org']::citext[]) from nets order by id
+select 'ANN' = any(array_agg(e)) from nets
+select array_remove(es, 'AB') from nets --> 0AP02
+select e ~ '^b', e !~ '^b', e similar to 'b%', regexp_match(e, 'x\.(O)'), regexp_replace(e, 'b', '-', 'g'), regexp_replace(e, 'b', '-', 'c'), replace(e, '@x.ORG', '@y'), strpos(e, 'x'), split_part(e, 'x', 1), translate(e, 'b', 'p'), position('x' in e), e::text ~ '^b' from nets order by id
+SELECT '10:00:00.567+02'::timetz(1), '10:00+02'::timetz(0), current_time > '00:00+14'::timetz
+select format_type(atttypid, atttypmod) from pg_attribute where attrelid = 'nets'::regclass and attname = 'z'
+DO $$ BEGIN update nets set z = z + interval '1 hour'; exception when others then null; END $$ --> 0AP02

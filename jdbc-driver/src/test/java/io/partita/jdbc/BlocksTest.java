@@ -269,6 +269,22 @@ class BlocksTest {
                 .containsExactly("9.00 7");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {POSTGRESQL, SQL})
+    void anArrayVariableCountsFromOneInEveryStatement(String properties) throws SQLException {
+        open(properties);
+        statement.execute("ALTER TABLE lots ADD tags TEXT[] DEFAULT '{x,y}'");
+
+        assertThat(run("""
+                DECLARE a INT[] := ARRAY[1, 2]; r RECORD;
+                BEGIN
+                    SELECT tags INTO r FROM lots WHERE id = 1;
+                    RAISE NOTICE '% % %', a[1], (SELECT id FROM lots WHERE id = a[1]), r.tags[1];
+                    FOR i IN 1..2 LOOP INSERT INTO lots (id, n) VALUES (i + 2, a[i]); END LOOP;
+                END""")).containsExactly("1 1 x");
+        assertThat(value("SELECT SUM(n) FROM lots WHERE id > 2")).isEqualTo("3");
+    }
+
     @Test
     void aRecordCannotBeRequired() throws SQLException {
         open(POSTGRESQL);

@@ -43,11 +43,10 @@ final class ForeignTypes {
         if (written.name().equals("BIT") && written.arguments().size() == 1) {
             return reduced.standingFor("BIT(" + written.arguments().get(0) + ")");
         } else if (reduced.name().equals("TIMETZ")) {
-            return plain("TIMETZ", written)
-                    .standingFor("TIMETZ"
-                            + (written.arguments().isEmpty()
-                                    ? ""
-                                    : "(" + written.arguments().get(0) + ")"));
+            return reduced.standingFor("TIMETZ"
+                    + (written.arguments().isEmpty()
+                            ? ""
+                            : "(" + written.arguments().get(0) + ")"));
         }
         return OF_POSTGRESQL.contains(written.name()) && written.arguments().isEmpty()
                 ? reduced.standingFor(written.name())

@@ -81,7 +81,10 @@ final class BlockStatements {
     }
 
     /** Converts a value as an assignment to a variable does. */
-    BlockValue convert(BlockValue given, VariableType type) throws BlockFailure {
+    BlockValue convert(BlockValue computed, VariableType type) throws BlockFailure {
+        BlockValue given =
+                computed.value() != null && type.needsCatalogFor(computed.column()) ? cast(computed, type) : computed;
+
         BlockValue source =
                 given.value() == null || type.isAssignableFrom(given.column().certainType())
                         ? given
@@ -91,6 +94,12 @@ final class BlockStatements {
                 target.timeZone(),
                 step -> type.assign(source.value(), source.column(), Arguments.of(List.of(), Instant.EPOCH, step))));
         return new BlockValue(null, type.describe(source.column()), type.text()).with(value);
+    }
+
+    private BlockValue cast(BlockValue value, VariableType type) throws BlockFailure {
+        Answer answer = execute(
+                () -> parameters.bindNumbered("SELECT CAST($1 AS " + type.text() + ")", List.of(value)), 1, null);
+        return answer.described(answer.first()).get(0);
     }
 
     /** The text of a value in the current time zone, or null for NULL. */

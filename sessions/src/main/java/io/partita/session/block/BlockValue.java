@@ -86,7 +86,9 @@ record BlockValue(
         if (form.type() == SqlType.STRING && form.size() > 0) {
             return "CHAR(" + form.size() + ")";
         }
-        return Optional.ofNullable(form.declaration()).orElseGet(() -> typeOf(type));
+        return Optional.ofNullable(form.declaration())
+                .or(() -> Optional.ofNullable(form.shownType()))
+                .orElseGet(() -> typeOf(type));
     }
 
     private static @Nullable String typeOf(SqlType type) {

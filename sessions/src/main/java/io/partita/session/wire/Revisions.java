@@ -162,6 +162,7 @@ final class Revisions {
                             String.class,
                             query -> ViewMarks.marked((String) query),
                             marked -> ViewMarks.query((String) marked)))
+            .adding(5, QueryErrorCode.class, "TOO_LONG_FOR_TYPE", QueryErrorCode.VALUE_TOO_LARGE)
             .adding(5, PreparedQuery.Source.class, "declared", List.of())
             .with(DeclaredParameter.class, "name type scale");
 

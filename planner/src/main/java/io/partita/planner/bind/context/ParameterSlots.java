@@ -12,13 +12,16 @@ import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
 public final class ParameterSlots {
+    private final Set<Scalar> variables = new HashSet<>();
     private static final ParameterDescription UNKNOWN =
             new ParameterDescription(SqlType.ANY, null, false, null, false, null, null);
 
@@ -174,5 +177,10 @@ public final class ParameterSlots {
     /** One for each parameter, in the order of the text. */
     public List<ParameterDescription> descriptions() {
         return List.copyOf(descriptions);
+    }
+
+    /** The values that stand for variables of a block. The binder adds to them. */
+    public Set<Scalar> variables() {
+        return variables;
     }
 }

@@ -163,7 +163,7 @@ final class ColumnBinder {
             // Schemas for PostgreSQL have defaults beyond the size of their column, which no INSERT uses.
             if (fillsRows
                     || !binding.has(Meaning.OVERSIZED_DEFAULTS)
-                    || (unfit.code() != QueryErrorCode.VALUE_TOO_LARGE
+                    || (unfit.code() != QueryErrorCode.TOO_LONG_FOR_TYPE
                             && unfit.code() != QueryErrorCode.NUMBER_OUT_OF_RANGE)) {
                 throw unfit;
             }

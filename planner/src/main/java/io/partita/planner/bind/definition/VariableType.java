@@ -26,6 +26,7 @@ import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
@@ -35,12 +36,19 @@ import io.partita.planner.model.type.TypeFamily;
 import io.partita.planner.model.type.ValueForm;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The type of a variable of a block, which takes values as a column of that type in a SQL table does. */
 public final class VariableType {
+    private static final Set<String> NAMES = Set.of("NAME", "SQL_IDENTIFIER");
+
     private final String name;
+    private final boolean isOfCatalog;
+
     private final String text;
     private final ColumnRule rule;
     private final ColumnDescription description;
@@ -56,8 +64,19 @@ public final class VariableType {
      */
     public VariableType(String name, String written, SqlCatalog catalog, SessionOptions options) {
         this.name = name;
-        this.text = Qualifiers.inAnyDatabase(written);
-        TypeName type = parse(text);
+        String own = Qualifiers.inAnyDatabase(written);
+        String word = own.strip()
+                .replaceFirst("(?i)^(pg_catalog|information_schema)\\.", "")
+                .toUpperCase(Locale.ROOT);
+        ValueForm shown = Stream.of(CatalogForm.values())
+                .filter(form -> form.name().equals(word))
+                .map(ValueForm::shown)
+                .findFirst()
+                .orElse(ValueForm.NONE);
+        this.isOfCatalog = shown.shownType() != null;
+        this.text = isOfCatalog ? shown.shownType() : NAMES.contains(word) ? "TEXT" : own;
+        TypeName type = parse(isOfCatalog ? "TEXT" : text);
+
         Binding binding = new Binding("", catalog, options, new ParameterSlots(), Literals.FIXED);
         ResolvedType resolved = ResolvedType.of(type, binding);
         ColumnDefinition declaration = new ColumnBinder(binding)
@@ -66,7 +85,8 @@ public final class VariableType {
         ExpressionBinder expressions = new ExpressionBinder(binding, null);
         Scalar cast = expressions.bind(
                 new Expression.Cast(new Expression.Parameter(0, Position.NONE), type, false, Position.NONE));
-        this.description = expressions.types().describe(name, cast).inItsForm();
+        ColumnDescription ofCast = expressions.types().describe(name, cast).inItsForm();
+        this.description = isOfCatalog ? ofCast.withForm(shown) : ofCast;
         this.domainCheck = resolved.user() instanceof Domain ? cast : null;
         this.hasAnyScale =
                 rule.type() == SqlType.NUMBER && resolved.builtIn().arguments().isEmpty();
@@ -93,12 +113,19 @@ public final class VariableType {
                 : description;
     }
 
+    /** Whether only the catalog can convert a value for it. A variable of a type such as REGCLASS holds the name of its object. */
+    public boolean needsCatalogFor(ColumnDescription source) {
+        return isOfCatalog
+                ? !text.equals(source.form().shownType())
+                : source.form().shownType() != null && rule.type().stored() == AttributeType.N;
+    }
+
     /** Whether it takes values of a type as they are. As in PL/pgSQL, it reads any other value from its text. */
     public boolean isAssignableFrom(SqlType source) {
         TypeFamily own = TypeFamily.of(rule.type());
         return source == SqlType.ANY
                 || rule.type() == SqlType.ANY
-                || (own == null || source == SqlType.JSON
+                || ((own == null || source == SqlType.JSON)
                         ? CommonType.of(rule.type(), source) != SqlType.ANY || own == TypeFamily.DOCUMENT
                         : own == TypeFamily.of(source)
                                 || own == TypeFamily.TEXT

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DocumentOrder;
@@ -29,6 +30,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +165,10 @@ public final class CommonType {
                     .filter(place ->
                             operands.get(place) instanceof Scalar.Argument || quotedText(operands.get(place)) != null)
                     .forEach(place -> matched.set(place, dialect.spelt(TypedText.UUID, matched.get(place))));
+        }
+        if (!places.isEmpty() && CodedText.of(types.forms().of(new Scalar.Call(function, operands))) != null) {
+            UnaryOperator<Scalar> spelling = types.texts().spelling(results);
+            places.forEach(place -> matched.set(place, spelling.apply(matched.get(place))));
         }
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");

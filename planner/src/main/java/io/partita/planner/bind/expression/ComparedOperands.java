@@ -98,9 +98,15 @@ public final class ComparedOperands {
             boolean isOpen = operand instanceof Scalar.Constant || operand instanceof Scalar.Argument;
             CodedText coded = CodedText.of(column.form());
             if (coded != null) {
-                Scalar spelt = CodedText.of(types.forms().of(operand)) == null ? coded.of(operand) : operand;
+                CodedText own = CodedText.of(types.forms().of(operand));
+                Scalar spelt = own == coded ? operand : coded.beside(own).of(operand);
                 values.add(asksOrder ? coded.key(spelt) : spelt);
-                columns.add(asksOrder ? coded::key : null);
+                columns.add(
+                        asksOrder || coded.beside(own) != coded
+                                ? value -> asksOrder
+                                        ? coded.key(coded.beside(own).of(value))
+                                        : coded.beside(own).of(value)
+                                : null);
                 continue;
             } else if ((expressions.ignoresCase(operand) && !keepsCase(column.certainType(), column.form()))
                     || (expressions.ignoresCase(column)
@@ -206,7 +212,7 @@ public final class ComparedOperands {
 
     /** In PostgreSQL, text without case is compared with that of the type TEXT as TEXT. */
     private boolean ignoresCase(List<Side> sides) {
-        return sides.stream().anyMatch(side -> expressions.ignoresCase(side.scalar()))
+        return sides.stream().anyMatch(side -> types.texts().hasCaselessValues(side.scalar()))
                 && sides.stream()
                         .noneMatch(side -> !side.isOpen()
                                 && keepsCase(side.type(), types.forms().of(side.scalar())));

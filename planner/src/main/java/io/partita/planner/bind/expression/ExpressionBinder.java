@@ -20,7 +20,6 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.IdleCast;
@@ -240,7 +239,7 @@ public final class ExpressionBinder {
         } else if (RowPredicates.row(expression) != null) {
             throw refused(RowPredicates.row(expression));
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
-            return new RowText(this, scope).bind(call.arguments().get(0));
+            return bindAsText(call.arguments().get(0));
         } else if (expression instanceof Expression.FunctionCall call
                 && call.arguments().size() == 1
                 && call.name().text().equalsIgnoreCase("FLOAT8")) {
@@ -351,7 +350,8 @@ public final class ExpressionBinder {
         return isSqlArray(value)
                 && (binding.has(Meaning.ARRAYS_FROM_ONE)
                         || (types.forms().of(value).element() != null
-                                && dialect().has(Meaning.ARRAYS_FROM_ONE, value)));
+                                && (dialect().has(Meaning.ARRAYS_FROM_ONE, value)
+                                        || binding.parameters().variables().contains(value))));
     }
 
     private void warnOfSubscript(Scalar base, PathStep step) {
@@ -442,6 +442,7 @@ public final class ExpressionBinder {
             case CONCATENATE -> ScalarFunctions.CONCATENATE;
         };
 
+        types.texts().refuseArithmetic(List.of(left, right), arithmetic.position());
         if (function == ScalarFunctions.MINUS && deletesKey(left, arithmetic.right(), right)) {
             return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
         }
@@ -590,7 +591,12 @@ public final class ExpressionBinder {
         ResolvedType type = ResolvedType.of(cast.type(), binding);
         Scalar converted =
                 castToBuiltIn(new Expression.Cast(cast.operand(), type.builtIn(), cast.lenient(), cast.position()));
-        return type.user() == null ? converted : UserTypeCasts.bind(cast, type.user(), converted, this);
+        Scalar value = type.user() == null ? converted : UserTypeCasts.bind(cast, type.user(), converted, this);
+        if (cast.operand() instanceof Expression.Parameter parameter
+                && !parameter.declared().type().isEmpty()) {
+            binding.parameters().variables().add(value);
+        }
+        return value;
     }
 
     private Scalar castToBuiltIn(Expression.Cast cast) {
@@ -633,11 +639,9 @@ public final class ExpressionBinder {
         if (type == SqlType.DOUBLE) {
             return numbers().cast(types.orIdle(converted), operand);
         }
-        ValueForm form = ValueForm.of(type, cast.type().name());
-        if (form.isKindOfText() && !form.equals(ValueForm.UUID) && !binding.hasDocumentRules()) {
-            CodedText coded = CodedText.of(form);
-            Scalar text = coded == null || cast.lenient() ? types.orIdle(converted) : coded.of(converted);
-            return new Scalar.Call(new IdleCast(SqlType.STRING, form), List.of(text));
+
+        if (hasOwnRules(cast.type().element().orElse(cast.type()))) {
+            return types.texts().cast(cast, converted);
         }
         return typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))
@@ -649,6 +653,12 @@ public final class ExpressionBinder {
                         : types.orIdle(converted);
     }
 
+    /** Whether a type is text that ignores its case, an address, or a time with a zone. */
+    boolean hasOwnRules(TypeName type) {
+        ValueForm form = ValueForm.of(SqlType.STRING, type.name());
+        return form.isKindOfText() && !form.equals(ValueForm.UUID) && !binding.hasDocumentRules();
+    }
+
     private Scalar vector(Expression.Cast cast) {
         Scalar operand = bind(cast.operand());
         if (cast.operand() instanceof Expression.Parameter) {
@@ -658,9 +668,14 @@ public final class ExpressionBinder {
         return new Scalar.Call(new VectorCast(dimensions, cast.lenient()), List.of(operand));
     }
 
+    /** Binds an expression whose text is wanted, which may be a row. */
+    Scalar bindAsText(Expression written) {
+        return new RowText(this, scope).bind(written);
+    }
+
     private Scalar castOperand(Expression.Cast cast, SqlType type) {
         if (type == SqlType.STRING && RowPredicates.row(cast.operand()) != null) {
-            return new RowText(this, scope).bind(cast.operand());
+            return bindAsText(cast.operand());
         }
         Scalar bound = cast.type().element().isPresent()
                         && cast.operand() instanceof Expression.ListLiteral list

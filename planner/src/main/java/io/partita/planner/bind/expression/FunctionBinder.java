@@ -371,7 +371,9 @@ public final class FunctionBinder {
             bound.add(
                     function.signature().parameter(i).isUnit()
                             ? TimeBinder.unit(arguments.get(i))
-                            : expressions.bind(arguments.get(i)));
+                            : function.signature().parameter(i).type().equals("STRING|NUMBER|BOOLEAN")
+                                    ? expressions.bindAsText(arguments.get(i))
+                                    : expressions.bind(arguments.get(i)));
         }
         return call(function, arguments, bound);
     }
@@ -405,7 +407,9 @@ public final class FunctionBinder {
         if (operands.isEmpty() && isOfNow(function.signature())) {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
         }
-        Scalar call = expressions.common().call(function, arguments, operands);
+        Scalar call = expressions
+                .common()
+                .call(function, arguments, new TextArguments(expressions).of(function.signature(), given, operands));
         if (function.symbol().equals("DATE_TRUNC")) {
             return expressions.dialect().widened(call, SqlType.TIMESTAMPTZ);
         } else if (function.symbol().equals("ARRAY_CAT")) {

@@ -246,7 +246,10 @@ final class PredicateBinder {
         Expression uncast = in.collection() instanceof Expression.Cast cast
                         && TypeNames.ofCast(cast.type().name()) == SqlType.LIST
                         && cast.type().element().map(CatalogOperands::form).isEmpty()
-                        && cast.type().element().filter(this::isReal).isEmpty()
+                        && cast.type()
+                                .element()
+                                .filter(element -> isReal(element) || expressions.hasOwnRules(element))
+                                .isEmpty()
                 ? cast.operand()
                 : in.collection();
         if (expressions.orArray(uncast) instanceof Expression.ListLiteral list) {

@@ -58,6 +58,8 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
             "TSMULTIRANGE",
             "TSTZMULTIRANGE",
             "MACADDR8",
+            "NAME",
+            "REGTYPE",
             "PG_LSN",
             "PG_SNAPSHOT",
             "TXID_SNAPSHOT");

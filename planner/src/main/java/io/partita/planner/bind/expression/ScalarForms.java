@@ -119,6 +119,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ValueForm.DOUBLE;
         } else if (function instanceof DecimalOperator) {
             return ValueForm.decimal(number(call, call.operands().size() - 1));
+        } else if (function instanceof CodedText coded) {
+            return operand.apply(0).element() == null
+                    ? coded.form()
+                    : coded.form().array(SqlType.STRING);
         } else if (function instanceof IdleCast cast) {
             return cast.form();
         } else if (function instanceof VectorCast) {
@@ -159,7 +163,6 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 || (function instanceof DocumentOrder && function != DocumentOrder.COMPARE)
                 || function == DialectFunction.IN_RANGE
                 || function instanceof DomainCheck
-                || function instanceof CodedText
                 || function instanceof CheckedNumber
                 || function instanceof TypedInput
                 || (function instanceof DialectOperand && function != DialectOperand.UNPADDED)

@@ -1,8 +1,14 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.IdleCast;
 import io.partita.planner.model.expression.Scalar;
@@ -14,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +30,43 @@ public record TextOrders(ScalarTypes types) {
         return types.forms().of(value).equals(ValueForm.CASELESS);
     }
 
+    /** Whether it is text that ignores its case, or an array of such text. */
+    boolean hasCaselessValues(Scalar value) {
+        ValueForm form = types.forms().of(Coercion.ELEMENTS.strip(value));
+        return form.equals(ValueForm.CASELESS) || form.ofElement().equals(ValueForm.CASELESS);
+    }
+
     private Optional<CodedText> codedAmong(List<Scalar> values) {
         return values.stream()
                 .map(value -> CodedText.of(types.forms().of(Coercion.ELEMENTS.strip(value))))
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder());
+    }
+
+    /** Completes the cast to such a type, or to an array of it. */
+    Scalar cast(Expression.Cast cast, Scalar.Call converted) {
+        TypeName single = cast.type().element().orElse(cast.type());
+        ValueForm form = ValueForm.of(SqlType.STRING, single.name());
+        CodedText coded = CodedText.of(form);
+        Stream<Scalar> digits = single.arguments().stream().map(each -> new Scalar.Constant(AttributeValue.of(each)));
+        Scalar value = coded == null || cast.lenient()
+                ? types.orIdle(converted)
+                : new Scalar.Call(
+                        coded, Stream.concat(Stream.of(converted), digits).toList());
+        return new Scalar.Call(
+                cast.type().element().isPresent()
+                        ? new IdleCast(SqlType.LIST, form.array(SqlType.STRING))
+                        : new IdleCast(SqlType.STRING, form),
+                List.of(value));
+    }
+
+    void refuseArithmetic(List<Scalar> operands, Position position) {
+        codedAmong(operands).ifPresent(type -> {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "arithmetic on " + type + " is not supported; compute with its text, or in the application",
+                    position);
+        });
     }
 
     /** What a value is sorted by. */
@@ -42,13 +81,15 @@ public record TextOrders(ScalarTypes types) {
                 : codedAmong(List.of(value)).map(type -> type.key(value)).orElse(value);
     }
 
-    /** Gives the other values the spelling of an address or a time with a zone among them. */
     List<Scalar> spelt(List<Scalar> values) {
-        return codedAmong(values)
-                .map(type -> values.stream()
-                        .map(value -> codedAmong(List.of(value)).isPresent() ? value : type.of(value))
-                        .toList())
-                .orElse(values);
+        return values.stream().map(spelling(values)).toList();
+    }
+
+    UnaryOperator<Scalar> spelling(List<Scalar> among) {
+        Optional<CodedText> common = codedAmong(among);
+        return value -> common.filter(type -> !codedAmong(List.of(value)).equals(common))
+                .map(type -> type.of(types.of(value).isTemporal() ? Conversions.castOf(value, SqlType.STRING) : value))
+                .orElse(value);
     }
 
     /**

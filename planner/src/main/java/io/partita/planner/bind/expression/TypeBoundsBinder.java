@@ -25,7 +25,12 @@ final class TypeBoundsBinder {
         return switch (type) {
             case NUMBER -> numbers(checked(written));
             case STRING ->
-                numbers(arguments.isEmpty() && ONE_CHARACTER.contains(written.name()) ? List.of(1) : checked(written));
+                written.name().equals("TIMETZ")
+                        ? List.of()
+                        : numbers(
+                                arguments.isEmpty() && ONE_CHARACTER.contains(written.name())
+                                        ? List.of(1)
+                                        : checked(written));
             case INTEGER -> {
                 IntegerRange range = IntegerRange.of(written.name());
                 yield range == null || range == IntegerRange.INTEGER ? List.of() : word(range.name());

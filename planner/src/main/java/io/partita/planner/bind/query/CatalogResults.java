@@ -12,6 +12,7 @@ import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class CatalogResults {
                 .map(column -> column.form().catalog() == null
                         ? column
                         : new ColumnDescription(column.label(), SqlType.STRING, null, null)
+                                .withForm(ValueForm.shown(column.form().catalog()))
                                 .withOrigin(
                                         column.form().catalog() == CatalogForm.VECTOR
                                                 ? ValueOrigin.VECTOR_TEXT

@@ -14,6 +14,7 @@ import io.partita.planner.bind.expression.TypedNumbers;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.CodedText;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -133,6 +134,10 @@ final class CommonColumn {
         }
         if (branch.literal() instanceof StringValue text && common.form().equals(ValueForm.UUID)) {
             return new Scalar.Constant(TypedText.UUID.read(text.value()));
+        }
+        CodedText coded = CodedText.of(common.form());
+        if (coded != null && !branch.column().form().equals(common.form())) {
+            return coded.of(value);
         }
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
             return binding.has(Meaning.TYPED_NUMBERS)

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a declaration allows beyond the type of a value. */
-sealed interface Bound permits LengthBound, NumberBound, TimeBound {
+sealed interface Bound permits ZonedTimeBound, LengthBound, NumberBound, TimeBound {
 
     /**
      * The value as the column stores it: rounded to its scale, or without blanks that are too many.
@@ -26,6 +26,8 @@ sealed interface Bound permits LengthBound, NumberBound, TimeBound {
             return new NumberBound(declared.text(), range.min(), range.max(), 0);
         } else if (type == SqlType.NUMBER && !arguments.isEmpty()) {
             return NumberBound.of(declared.text(), arguments.get(0), arguments.size() > 1 ? arguments.get(1) : 0);
+        } else if (declared.name().equals("TIMETZ")) {
+            return arguments.isEmpty() ? null : new ZonedTimeBound(arguments.get(0));
         } else if (type == SqlType.STRING || type == SqlType.BINARY) {
             boolean isOne = declared.name().equals("CHAR") || declared.name().equals("CHARACTER");
             return arguments.isEmpty() && !isOne ? null : new LengthBound(arguments.isEmpty() ? 1 : arguments.get(0));

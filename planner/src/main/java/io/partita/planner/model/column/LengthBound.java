@@ -31,6 +31,6 @@ record LengthBound(int length) implements Bound {
     }
 
     private static AttributeValue refuse(int actual, String units) {
-        throw new QueryException(QueryErrorCode.VALUE_TOO_LARGE, "it has " + actual + " " + units);
+        throw new QueryException(QueryErrorCode.TOO_LONG_FOR_TYPE, "it has " + actual + " " + units);
     }
 }

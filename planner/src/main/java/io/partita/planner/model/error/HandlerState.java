@@ -15,6 +15,9 @@ public enum HandlerState {
     /** Also for the codes that the dialect {@code sql} has for what Partita leaves out. */
     UNSUPPORTED("0A000");
 
+    /** PostgreSQL's state for a value beyond its own limits, which are higher. */
+    private static final String PROGRAM_LIMIT = "54000";
+
     private final String sqlState;
 
     HandlerState(String sqlState) {
@@ -25,6 +28,8 @@ public enum HandlerState {
     public static @Nullable String of(@Nullable Throwable failure) {
         if (failure instanceof QueryException query && query.handlerState() != null) {
             return query.handlerState().sqlState;
+        } else if (failure instanceof QueryException query && query.code() == QueryErrorCode.VALUE_TOO_LARGE) {
+            return PROGRAM_LIMIT;
         }
         return failure == null ? null : of(failure.getCause());
     }

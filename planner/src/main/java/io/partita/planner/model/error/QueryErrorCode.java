@@ -39,6 +39,8 @@ public enum QueryErrorCode {
     DIVISION_BY_ZERO("22012"),
     /** An item, key or document beyond the limits of the data model. */
     VALUE_TOO_LARGE("22001"),
+    /** Longer than its declared type allows, and not beyond a limit of Partita. */
+    TOO_LONG_FOR_TYPE("22001"),
     NULL_KEY("23502"),
     DUPLICATE_KEY("23505"),
     FOREIGN_KEY_VIOLATION("23503"),

@@ -20,6 +20,8 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,8 @@ public enum CodedText implements ScalarFunction {
 
     /** The parser reads 24:00 as midnight. */
     private static final String END_OF_DAY = "24:";
+
+    private static final Pattern TIME_AND_OFFSET = Pattern.compile("(\\d\\d:\\d\\d:\\d\\d\\.\\d+)([-+][\\d:]+)");
 
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .appendPattern("H:mm[:ss]")
@@ -64,6 +68,24 @@ public enum CodedText implements ScalarFunction {
                 .orElse(null);
     }
 
+    public ValueForm form() {
+        return form;
+    }
+
+    /** The one that holds the values of both. */
+    public CodedText beside(@Nullable CodedText other) {
+        return this == CIDR && other == INET ? INET : this;
+    }
+
+    /** Rounds the second of a time with a zone in the one spelling. */
+    public static AttributeValue rounded(AttributeValue time, int digits) {
+        Matcher parts = TIME_AND_OFFSET.matcher(time instanceof StringValue text ? text.value() : "");
+        return parts.matches()
+                        && TimePrecision.round(AttributeValue.of(parts.group(1)), digits) instanceof StringValue local
+                ? AttributeValue.of(local.value() + parts.group(2))
+                : time;
+    }
+
     public Scalar of(Scalar text) {
         return new Scalar.Call(this, List.of(text));
     }
@@ -74,6 +96,11 @@ public enum CodedText implements ScalarFunction {
      * @throws QueryException INVALID_VALUE if the text is none of the type and the dialect has strict types
      */
     public AttributeValue read(AttributeValue value, Arguments arguments) {
+        if (value instanceof AttributeValue.ListValue list) {
+            return AttributeValue.of(list.elements().stream()
+                    .map(element -> read(element, arguments))
+                    .toList());
+        }
         if (!(value instanceof StringValue text)) {
             return value;
         }
@@ -127,7 +154,15 @@ public enum CodedText implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        return Spread.map(operands.get(0), row, arguments, value -> read(value, arguments));
+        // A cast to TIMETZ may name the digits after the second.
+        return Spread.map(
+                operands.get(0),
+                row,
+                arguments,
+                value -> operands.size() > 1
+                                && operands.get(1).evaluate(row, arguments) instanceof AttributeValue.NumberValue digits
+                        ? rounded(read(value, arguments), digits.value().intValue())
+                        : read(value, arguments));
     }
 
     /** What a value in the one spelling is sorted by. The text of a MACADDR sorts rightly itself. */

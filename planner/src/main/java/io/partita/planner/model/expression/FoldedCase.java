@@ -42,6 +42,11 @@ public enum FoldedCase implements ScalarFunction {
     }
 
     private static AttributeValue fold(AttributeValue value) {
+        if (value instanceof AttributeValue.ListValue list) {
+            return AttributeValue.of(
+                    list.elements().stream().map(FoldedCase::fold).toList());
+        }
+
         return value instanceof AttributeValue.StringValue text
                 ? AttributeValue.of(text.value().toLowerCase(Locale.ROOT))
                 : value;

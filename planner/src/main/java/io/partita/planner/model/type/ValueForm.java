@@ -2,6 +2,7 @@ package io.partita.planner.model.type;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -68,6 +69,9 @@ public record ValueForm(
     /** A list that is shown as {@code [1,2]}, and read as floats. */
     public static final ValueForm VECTOR = new ValueForm(SqlType.LIST, 0);
 
+    /** The sizes from here on are those of {@link #shown}. */
+    private static final int SHOWN = 100;
+
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
 
@@ -110,6 +114,18 @@ public record ValueForm(
     /** The form of a computed VARCHAR, which only the catalog needs. No other text has a negative size. */
     public static ValueForm varying(int length) {
         return new ValueForm(SqlType.ANY, -length);
+    }
+
+    /** The form of the text that a result shows for a value of the catalog, such as the name for a REGCLASS. */
+    public static ValueForm shown(CatalogForm type) {
+        return type == CatalogForm.VECTOR ? NONE : new ValueForm(SqlType.ANY, SHOWN + type.ordinal());
+    }
+
+    /** The name of the type whose value such a text shows, or null. Its quotes keep it from standing for TEXT. */
+    public @Nullable String shownType() {
+        return type == SqlType.ANY && size >= SHOWN
+                ? '"' + CatalogForm.values()[size - SHOWN].name().toLowerCase(Locale.ROOT) + '"'
+                : null;
     }
 
     /** The length of such a VARCHAR, or 0. */
