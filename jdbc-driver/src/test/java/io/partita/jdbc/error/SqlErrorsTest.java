@@ -93,7 +93,8 @@ class SqlErrorsTest {
                     INVALID_LABEL,
                     NUMBER_OUT_OF_RANGE,
                     DIVISION_BY_ZERO,
-                    VALUE_TOO_LARGE -> SQLDataException.class;
+                    VALUE_TOO_LARGE,
+                    TOO_LONG_FOR_TYPE -> SQLDataException.class;
             case NULL_KEY, DUPLICATE_KEY, FOREIGN_KEY_VIOLATION, CHECK_VIOLATION, CONDITION_FAILED ->
                 SQLIntegrityConstraintViolationException.class;
             case TRANSACTION_CONFLICT, DEADLOCK -> SQLTransactionRollbackException.class;

@@ -85,6 +85,7 @@ public record TextOrders(ScalarTypes types) {
         return values.stream().map(spelling(values)).toList();
     }
 
+    /** The same as a function of one value. A CIDR beside an INET is spelt as an INET. */
     UnaryOperator<Scalar> spelling(List<Scalar> among) {
         Optional<CodedText> common = codedAmong(among);
         return value -> common.filter(type -> !codedAmong(List.of(value)).equals(common))

@@ -72,6 +72,8 @@ public record ValueForm(
     /** The sizes from here on are those of {@link #shown}. */
     private static final int SHOWN = 100;
 
+    private static final List<CatalogForm> OF_CATALOG = List.of(CatalogForm.values());
+
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
 
@@ -118,13 +120,13 @@ public record ValueForm(
 
     /** The form of the text that a result shows for a value of the catalog, such as the name for a REGCLASS. */
     public static ValueForm shown(CatalogForm type) {
-        return type == CatalogForm.VECTOR ? NONE : new ValueForm(SqlType.ANY, SHOWN + type.ordinal());
+        return type == CatalogForm.VECTOR ? NONE : new ValueForm(SqlType.ANY, SHOWN + OF_CATALOG.indexOf(type));
     }
 
     /** The name of the type whose value such a text shows, or null. Its quotes keep it from standing for TEXT. */
     public @Nullable String shownType() {
         return type == SqlType.ANY && size >= SHOWN
-                ? '"' + CatalogForm.values()[size - SHOWN].name().toLowerCase(Locale.ROOT) + '"'
+                ? '"' + OF_CATALOG.get(size - SHOWN).name().toLowerCase(Locale.ROOT) + '"'
                 : null;
     }
 

@@ -168,6 +168,6 @@ final class AssignedValuesTest {
                     .code());
         }
 
-        assertThat(refusals).containsExactly(QueryErrorCode.VALUE_TOO_LARGE, QueryErrorCode.NULL_KEY);
+        assertThat(refusals).containsExactly(QueryErrorCode.TOO_LONG_FOR_TYPE, QueryErrorCode.NULL_KEY);
     }
 }
