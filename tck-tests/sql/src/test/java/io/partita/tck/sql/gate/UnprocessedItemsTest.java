@@ -59,8 +59,9 @@ final class UnprocessedItemsTest {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try (Clients nodes = new Clients(cluster.open())) {
             // A transaction within one replica set locks nothing, so no write could meet it.
+            // With constraints = 'always', the write would try again until it is done.
             nodes.run(
-                    "CREATE TABLE busy (id INT PRIMARY KEY) WITH (placement = 'spread')",
+                    "CREATE TABLE busy (id INT PRIMARY KEY) WITH (placement = 'spread', constraints = 'sql')",
                     "CREATE TABLE calm (id INT PRIMARY KEY, m INT)");
             String transaction = IntStream.range(0, 20)
                     .mapToObj(id -> "{'Put':" + putOf("busy", "id=" + id) + "}")
