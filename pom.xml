@@ -57,7 +57,9 @@
   </modules>
 
   <properties>
+    <!-- The driver embeds the engine, and runs in the JVM of another program, such as a database tool or Spark. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- A regular expression that limits the native libraries of RocksDB in the jars, such as linux64. -->
@@ -78,46 +80,46 @@
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <avatica.version>1.29.0</avatica.version>
+    <avatica.version>1.30.0</avatica.version>
     <bolt.version>1.6.12</bolt.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <calcite.version>1.42.0</calcite.version>
+    <calcite.version>1.43.0</calcite.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <fastcsv.version>4.3.1</fastcsv.version>
-    <grpc.version>1.73.0</grpc.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <hikari.version>7.1.0</hikari.version>
-    <ion.version>1.11.10</ion.version>
-    <codemirror.version>5.65.16</codemirror.version>
-    <selenium.version>4.53.0</selenium.version>
+    <ion.version>1.12.3</ion.version>
+    <codemirror.version>5.65.21</codemirror.version>
+    <selenium.version>4.55.0</selenium.version>
     <jackson.version>2.23.1</jackson.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <javassist.version>3.30.2-GA</javassist.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <javassist.version>3.33.0-GA</javassist.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jdbi.version>3.55.0</jdbi.version>
-    <jline.version>4.5.0</jline.version>
-    <jooq.version>3.19.40</jooq.version>
+    <jdbi.version>3.56.0</jdbi.version>
+    <jline.version>4.7.1</jline.version>
+    <jooq.version>3.21.10</jooq.version>
     <schemacrawler.version>16.27.1</schemacrawler.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <jvector.version>4.0.2</jvector.version>
-    <langchain4j-pgvector.version>1.11.0-beta19</langchain4j-pgvector.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <langchain4j-pgvector.version>1.16.3-beta26</langchain4j-pgvector.version>
+    <netty.version>4.2.22.Final</netty.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <prometheus.version>1.10.0</prometheus.version>
     <!-- JRaft's messages are generated code of protobuf 3, which protobuf 4 does not support. That code is subject to
          CVE-2022-3171 with every version of the library; docs/operations/cluster.md says how to protect a cluster. -->
-    <protobuf.version>3.25.8</protobuf.version>
-    <re2j.version>1.8</re2j.version>
+    <protobuf.version>3.25.9</protobuf.version>
+    <re2j.version>1.9</re2j.version>
     <!-- LogPadding and LogRepair depend on these habits of RocksDB. LogAssumptionsTest checks most; read the release notes too.
          1. A new log is opened without O_APPEND, and only the committing thread writes it.
          2. Logs are not recycled.
@@ -125,14 +127,14 @@
          4. The file with the highest number is the live log. async_wal_precreate would end that.
          5. Sequence numbers have no gaps between two logs, as long as no store mixes logged and unlogged writes. -->
     <rocksdb.version>11.14.0</rocksdb.version>
-    <s3proxy.version>4.1.0</s3proxy.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <spring.version>7.1.0</spring.version>
-    <sqlite.version>3.50.3.0</sqlite.version>
-    <duckdb.version>1.4.4.0</duckdb.version>
-    <tpch.version>1.2</tpch.version>
+    <spring.version>7.1.1</spring.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <tpch.version>1.4</tpch.version>
 
-    <!-- Tools. The adapters are compiled against the versions of this Spring Boot. -->
+    <!-- Tools. The adapters are compiled against the versions of this Spring Boot, the oldest that applications may use with them. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-of-boot.version>6.2.19</spring-of-boot.version>
     <spring-data-jdbc.version>3.5.13</spring-data-jdbc.version>
@@ -140,35 +142,36 @@
     <spring-session.version>3.5.7</spring-session.version>
     <spring-security.version>6.5.11</spring-security.version>
     <quartz.version>2.5.2</quartz.version>
-    <flowable.version>7.1.0</flowable.version>
-    <mybatis-of-flowable.version>3.5.16</mybatis-of-flowable.version>
-    <camunda.version>7.22.0</camunda.version>
-    <jobrunr.version>7.5.1</jobrunr.version>
-    <shedlock.version>6.9.2</shedlock.version>
-    <db-scheduler.version>15.6.0</db-scheduler.version>
+    <flowable.version>7.2.0</flowable.version>
+    <mybatis-of-flowable.version>3.5.19</mybatis-of-flowable.version>
+    <camunda.version>7.24.0</camunda.version>
+    <jobrunr.version>9.1.1</jobrunr.version>
+    <shedlock.version>7.12.0</shedlock.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
     <kinesis-adapter.version>2.0.1</kinesis-adapter.version>
     <flyway.version>11.7.2</flyway.version>
-    <flyway-current.version>13.13.0</flyway-current.version>
+    <flyway-current.version>13.15.0</flyway-current.version>
     <liquibase.version>4.33.0</liquibase.version>
-    <dbunit.version>3.5.2</dbunit.version>
+    <dbunit.version>3.6.0</dbunit.version>
     <jasperreports.version>7.0.6</jasperreports.version>
     <mybatis.version>3.6.0</mybatis.version>
-    <mybatis-migrations.version>3.4.0</mybatis-migrations.version>
+    <mybatis-migrations.version>3.5.0</mybatis-migrations.version>
     <eclipselink.version>4.0.9</eclipselink.version>
     <iceberg.version>1.12.0</iceberg.version>
     <spark.version>4.3.0</spark.version>
 
-    <assembly-plugin.version>3.7.1</assembly-plugin.version>
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <dependency-plugin.version>3.8.1</dependency-plugin.version>
-    <exec-plugin.version>3.6.2</exec-plugin.version>
-    <jar-plugin.version>3.4.2</jar-plugin.version>
-    <plexus-compiler.version>2.15.0</plexus-compiler.version>
+    <assembly-plugin.version>3.8.0</assembly-plugin.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
+    <plexus-compiler.version>2.16.2</plexus-compiler.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
-    <source-plugin.version>3.3.1</source-plugin.version>
-    <spotless.version>3.11.0</spotless.version>
-    <surefire.version>3.5.4</surefire.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless.version>3.12.0</spotless.version>
+    <surefire.version>3.7.0</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -678,22 +681,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -725,7 +728,7 @@
             <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves.
                  The processes that tests start still verify bytecode. Huge pages, which only Linux knows, spare the page faults of a new heap.
                  Each growth of the metaspace would cost a full collection. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -Xms${tests.initial.heap} -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:MetaspaceSize=256m -Xms${tests.initial.heap} -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -783,6 +786,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer-plugin.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -843,6 +869,7 @@
               <compilerId>javac-with-errorprone</compilerId>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>

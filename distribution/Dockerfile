@@ -1,5 +1,5 @@
 # A server from the archive. Build with: mvn -Pquick package && docker build -t partita distribution
-FROM docker.io/library/eclipse-temurin:17-jre
+FROM docker.io/library/eclipse-temurin:25-jre
 
 ARG VERSION=0.7.0
 ADD target/partita-${VERSION}.tar.gz /opt/

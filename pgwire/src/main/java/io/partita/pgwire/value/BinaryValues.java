@@ -167,7 +167,6 @@ final class BinaryValues {
         return "0".repeat(length - digits.length()) + digits;
     }
 
-    /** An array of one dimension, without NULL, whose subscripts begin at 0. */
     /** pgvector sends the number of dimensions, two unused bytes, and the floats. */
     private static ByteBuffer floats(float[] floats) {
         ByteBuffer bytes = ByteBuffer.allocate(2 * Short.BYTES + floats.length * Float.BYTES)
