@@ -86,7 +86,9 @@
     <avatica.version>1.30.0</avatica.version>
     <bolt.version>1.6.12</bolt.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <calcite.version>1.43.0</calcite.version>
+    <!-- The decorrelator of 1.43 computes the expressions of a subquery for outer rows that never reach them, so a division by zero
+         fails a valid query. ExcludedRowsTest and FirstRowsTest show whether a newer release will do. -->
+    <calcite.version>1.42.0</calcite.version>
     <commons-io.version>2.22.0</commons-io.version>
     <error-prone.version>2.54.0</error-prone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
@@ -95,11 +97,13 @@
     <h2.version>2.6.260</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <ion.version>1.12.3</ion.version>
+    <!-- CodeMirror 6 is another library, which needs a bundler. -->
     <codemirror.version>5.65.21</codemirror.version>
     <selenium.version>4.55.0</selenium.version>
     <jackson.version>2.23.1</jackson.version>
     <japicmp.version>1.1.0</japicmp.version>
-    <javassist.version>3.33.0-GA</javassist.version>
+    <!-- Newer releases cannot read the records in released/api.jar. -->
+    <javassist.version>3.30.2-GA</javassist.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jdbi.version>3.56.0</jdbi.version>
     <jline.version>4.7.1</jline.version>
