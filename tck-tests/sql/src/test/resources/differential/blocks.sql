@@ -65,3 +65,4 @@ DO $$ BEGIN insert into big values (1, repeat('x', 500000)); exception when othe
 DO $$ DECLARE s text; BEGIN s := repeat('x', 2000000); exception when others then null; END $$ --> 22001
 DO $$ BEGIN create table lost (n name); exception when others then null; END $$ --> 0AP02
 select max(concat(obj)), max(format('%s', obj)) from obj
+DO $$ DECLARE r regclass[]; BEGIN END $$ --> 0AP02

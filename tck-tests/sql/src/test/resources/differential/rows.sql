@@ -52,3 +52,6 @@ ALTER VIEW vv SET (security_invoker = true) --> 0AP02
 SELECT 1 ORDER BY 1 FETCH FIRST (NULL + 1) ROWS WITH TIES --> 22023
 select array_to_string(ARRAY['a', NULL], ',', NULL), array_to_string(null::text[], ','), array_to_string(array[1], null)
 select date '2024-01-01' + 2.5 --> 42804
+CREATE TABLE tagged (id INT PRIMARY KEY, tags TEXT[])
+INSERT INTO tagged VALUES (1, '{a,b}'), (2, '{}')
+SELECT id, count(t.*) FROM tagged LEFT JOIN LATERAL unnest(tags) t ON true GROUP BY id ORDER BY id

@@ -27,7 +27,7 @@ final class NameBuilder {
         this(source, foldsNames, false);
     }
 
-    /** @param hasRegclass whether REGCLASS is a type of its own, and not text */
+    /** @param hasRegclass whether REGCLASS is a type of its own also for a column, and not text */
     NameBuilder(Source source, boolean foldsNames, boolean hasRegclass) {
         this.hasRegclass = hasRegclass;
         this.source = source;
@@ -145,7 +145,10 @@ final class NameBuilder {
             }
         }
         TypeName written = new TypeName(words.toString(), arguments, source.position(context));
-        TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
+        TypeName type = (hasRegclass || !(context.getParent() instanceof PartitaParser.ColumnTypeContext))
+                        && written.name().equals("REGCLASS")
+                ? written
+                : ForeignTypes.reduce(written);
         // Clients look types up with a parameter of the type oid[], and must be told exactly that type.
         if (context.getParent() instanceof PartitaParser.ColumnTypeContext
                 || (written.name().equals("OID") && context.ARRAY_BRACKETS() != null)) {

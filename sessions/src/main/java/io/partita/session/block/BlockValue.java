@@ -16,6 +16,7 @@ import io.partita.planner.model.type.ValueForm;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,8 @@ record BlockValue(
         @Nullable AttributeValue value,
         ColumnDescription column,
         @Nullable String type) {
+    private static final Pattern WITH_OFFSET = Pattern.compile(".*:.*(Z|[-+][\\d:]+)");
+
     static final BlockValue NULL = of(null, SqlType.ANY);
 
     static BlockValue of(@Nullable AttributeValue value, SqlType type) {
@@ -108,8 +111,16 @@ record BlockValue(
                 value instanceof AttributeValue.NumberValue && column.type() == SqlType.NUMBER && type != null;
         return new DeclaredParameter(
                 name,
-                Objects.requireNonNullElse(type, ""),
+                isInstant() ? "TIMESTAMPTZ" : Objects.requireNonNullElse(type, ""),
                 showsScale ? column.form().scale() : 0);
+    }
+
+    /** A time of a document table may be of either kind. */
+    private boolean isInstant() {
+        return column.type() == SqlType.TIMESTAMP
+                && (value instanceof AttributeValue.NumberValue
+                        || (value instanceof AttributeValue.StringValue text
+                                && WITH_OFFSET.matcher(text.value()).matches()));
     }
 
     long heapSize() {

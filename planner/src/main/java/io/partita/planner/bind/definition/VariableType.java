@@ -73,6 +73,11 @@ public final class VariableType {
                 .map(ValueForm::shown)
                 .findFirst()
                 .orElse(ValueForm.NONE);
+        if (word.equals("REGCLASS[]")) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "a variable cannot be an array of regclass; declare TEXT[], and cast its elements");
+        }
         this.isOfCatalog = shown.shownType() != null;
         this.text = isOfCatalog ? shown.shownType() : NAMES.contains(word) ? "TEXT" : own;
         TypeName type = parse(isOfCatalog ? "TEXT" : text);

@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.Scalar;
@@ -74,10 +75,16 @@ final class ConcatenationBinder {
             if (literal.value().stripLeading().startsWith("{")) {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH,
-                        "text in braces is no list; write ARRAY['a', 'b'], or cast the text to VARCHAR or MAP to add it as one element",
+                        "text in braces is no list; write ARRAY['a', 'b'], or cast the text to VARCHAR or MAP to add"
+                                + " it as one element",
                         literal.position());
             }
             return side.scalar();
+        } else if (side.written() instanceof Expression.Parameter
+                && element != SqlType.ANY
+                && expressions.binding().has(Meaning.STRICT_TYPES)) {
+            // A client may send an array as text. Any other value stays as it is.
+            return ArrayOperator.READ.of(side.scalar(), DocumentOperands.name(element));
         }
         return switch (side.type()) {
             case LIST, STRING_SET, NUMBER_SET, BINARY_SET, ANY -> side.scalar();

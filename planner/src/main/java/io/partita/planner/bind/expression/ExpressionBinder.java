@@ -20,9 +20,13 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.CodedText;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.IdleCast;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -884,7 +888,14 @@ public final class ExpressionBinder {
     /** Notes the type that PostgreSQL would infer for a parameter that stands beside a value. */
     void suggest(Scalar parameter, Scalar beside) {
         if (parameter instanceof Scalar.Argument) {
-            ColumnDescription column = types.describe("", beside).inItsForm();
+            suggest(parameter, types.describe("", beside));
+        }
+    }
+
+    /** The same beside a column of a query. */
+    private void suggest(Scalar parameter, ColumnDescription beside) {
+        if (parameter instanceof Scalar.Argument) {
+            ColumnDescription column = beside.inItsForm();
             // LENGTH and other counts are BIGINT in a result, and their form has PostgreSQL's type.
             SqlType type = column.type() == SqlType.BIGINT && column.form().equals(ValueForm.INTEGER)
                     ? SqlType.INTEGER
@@ -897,6 +908,27 @@ public final class ExpressionBinder {
                 binding.parameters().suggest(parameter, PostgresqlType.shortName(type, ""));
             }
         }
+    }
+
+    /** Reads the value of a parameter, which a client may send as text, by the type of the values beside it. A number is not rounded. */
+    public Scalar typedAs(Scalar parameter, Scalar value, ColumnDescription beside) {
+        suggest(parameter, beside);
+        SqlType type = beside.certainType();
+        CodedText coded = CodedText.of(beside.form());
+        if (type == SqlType.JSON) {
+            return JsonCoercion.JSONB.of(value);
+        } else if (type == SqlType.LIST) {
+            return beside.form().element() == null
+                    ? value
+                    : ArrayOperator.READ.of(
+                            value, DocumentOperands.name(beside.form().element()));
+        } else if (type.stored() == AttributeType.N) {
+            return new Scalar.Call(
+                    new IdleCast(type, beside.form()), List.of(Conversions.castOf(value, SqlType.NUMBER)));
+        } else if (type == SqlType.BOOLEAN || type == SqlType.DATE || type == SqlType.TIMESTAMPTZ) {
+            return Conversions.castOf(value, type);
+        }
+        return coded == null ? value : coded.of(value);
     }
 
     /** A cast to an array or a UUID says more of a parameter than its SQL type does. */

@@ -224,6 +224,15 @@ public final class FunctionBinder {
     }
 
     private Scalar nullIfEqual(List<Expression> written, List<Scalar> operands) {
+        if (operands.get(0) instanceof Scalar.Argument
+                && binding.has(Meaning.STRICT_TYPES)
+                && written.get(0) instanceof Expression.Parameter) {
+            Scalar typed = expressions.typedAs(
+                    operands.get(0), operands.get(0), expressions.types().describe("", operands.get(1)));
+            if (!typed.equals(operands.get(0))) {
+                return nullIfEqual(written, List.of(typed, operands.get(1)));
+            }
+        }
         expressions.suggest(operands.get(0), operands.get(1));
         expressions.suggest(operands.get(1), operands.get(0));
         Scalar first = expressions.numbers().beside(operands.get(0), operands.get(1));

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
@@ -7,6 +8,8 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
@@ -64,9 +67,36 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
         return name == null && !isSqlTable(written) ? written : marked(name == null ? written : name);
     }
 
-    /** The same for {@code t.*} alone. */
     Expression orStarredRow(Expression written) {
-        return starred(written) == null ? written : orRow(written);
+        return starred(written) == null ? orPlainValue(written) : orRow(written);
+    }
+
+    /** A function in FROM that gives plain values has no rows around them. */
+    private Expression orPlainValue(Expression written) {
+        PathExpression name = beforeStar(written);
+        AttributeType type = name == null
+                ? null
+                : expressions.types().of(expressions.bind(name)).stored();
+        if (type != AttributeType.S && type != AttributeType.N && type != AttributeType.BOOL) {
+            return written;
+        } else if (Objects.requireNonNull(scope).tableOfStar(name.root()) != null) {
+            throw new QueryException(
+                    QueryErrorCode.AMBIGUOUS_NAME,
+                    name.root().text() + " is both a document table and a column; name its columns, such as its key",
+                    name.position());
+        }
+        return name;
+    }
+
+    private @Nullable PathExpression beforeStar(Expression written) {
+        return scope != null
+                        && NestedForm.of(written) == NestedForm.EACH_MEMBER
+                        && ((FunctionCall) written).arguments().get(0) instanceof Expression.ListLiteral first
+                        && first.elements().size() == 1
+                        && first.elements().get(0) instanceof PathExpression name
+                        && name.steps().isEmpty()
+                ? name
+                : null;
     }
 
     private static Expression marked(Expression... arguments) {
@@ -84,12 +114,8 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
 
     /** The name in {@code t.*}. In PartiQL, a star after a column gives its members, also if a table has the same name. */
     private @Nullable PathExpression starred(Expression written) {
-        if (scope == null
-                || NestedForm.of(written) != NestedForm.EACH_MEMBER
-                || !(((FunctionCall) written).arguments().get(0) instanceof Expression.ListLiteral first)
-                || first.elements().size() != 1
-                || !(first.elements().get(0) instanceof PathExpression name)
-                || !name.steps().isEmpty()) {
+        PathExpression name = beforeStar(written);
+        if (name == null || scope == null) {
             return null;
         }
         SqlTable table = scope.tableOfStar(name.root());

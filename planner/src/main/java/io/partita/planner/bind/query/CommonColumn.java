@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.DialectBinder;
+import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.MatchedTypes;
 import io.partita.planner.bind.expression.StrictTypes;
 import io.partita.planner.bind.expression.TimeComparison;
@@ -36,15 +37,18 @@ import org.jspecify.annotations.Nullable;
 final class CommonColumn {
 
     /** @param literal the NULL or quoted literal that the branch has here, or null for any other expression. A parameter counts as NULL */
-    record Branch(ColumnDescription column, @Nullable AttributeValue literal) {
+    record Branch(
+            ColumnDescription column,
+            @Nullable AttributeValue literal,
+            @Nullable Scalar parameter) {
         static Branch of(ColumnDescription column, @Nullable Scalar value) {
             AttributeValue plain =
                     value instanceof Scalar.Constant constant && constant.type() == null ? constant.value() : null;
             if (value instanceof Scalar.Argument) {
-                return new Branch(column, AttributeValue.nullValue());
+                return new Branch(column, AttributeValue.nullValue(), value);
             }
             boolean isOpen = plain != null && (plain.type() == AttributeType.NULL || plain.type() == AttributeType.S);
-            return new Branch(column, isOpen ? plain : null);
+            return new Branch(column, isOpen ? plain : null, null);
         }
     }
 
@@ -129,6 +133,9 @@ final class CommonColumn {
     /** The value of a branch in the type of the column. A number is not rounded. */
     static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
         SqlType type = common.type();
+        if (branch.parameter() != null && binding.has(Meaning.STRICT_TYPES)) {
+            return new ExpressionBinder(binding, null).typedAs(branch.parameter(), value, common);
+        }
         if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
             return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);
         }
