@@ -49,6 +49,7 @@ public final class DerivedGraph {
     // These belong to the step that holds this lock.
     private final Object stepping = new Object();
     private @Nullable GraphEntries entries;
+    private @Nullable GraphEntries former;
     private byte @Nullable [] comparedUpTo;
 
     DerivedGraph(IndexedItems items, GraphFiles files, SharedWork work, boolean isBackfilling) {
@@ -115,9 +116,16 @@ public final class DerivedGraph {
             current = items.index().equals(nearest.items.index()) ? searched : null;
             outdated = current == null || changed.isEmpty() ? Set.of() : new HashSet<>(changed.keySet());
             wasBackfilling = isBackfilling;
+            if (current != null) {
+                current.vectors.retain();
+            }
         }
-        if (current == null || !new GraphSearch(current, outdated, nearest).run()) {
-            nearest.searchExactly();
+        try {
+            if (current == null || !new GraphSearch(current, outdated, nearest).run()) {
+                nearest.searchExactly();
+            }
+        } finally {
+            release(current, false);
         }
         return nearest.response(wasBackfilling);
     }
@@ -159,8 +167,7 @@ public final class DerivedGraph {
             pause = failure == null ? 0 : PAUSE_AFTER_FAILURE;
         }
         if (losesEntries) {
-            release(entries);
-            entries = null;
+            releaseAll(true);
             files.keepOnly(null);
         }
         if (failure != null) {
@@ -199,8 +206,10 @@ public final class DerivedGraph {
         }
         if (comparedUpTo == null && own.size() - own.live() > Math.max(FEW, own.live())) {
             // Searches use the former entries and the changed keys, until the new entries are complete.
-            release(own);
-            entries = files.create();
+            GraphEntries next = files.create();
+            release(former, true);
+            former = own;
+            entries = next;
             comparedUpTo = now.from();
         } else if (own.unsaved() > Math.max(FEW, own.size() / 4)) {
             files.save(own);
@@ -266,6 +275,8 @@ public final class DerivedGraph {
                 searched = needsComparison ? null : own;
                 isBackfilling &= needsComparison;
             }
+            release(former, true);
+            former = null;
         }
         return next;
     }
@@ -291,17 +302,26 @@ public final class DerivedGraph {
                         "The graph of a vector index was not saved, so the next start has more to add; cause: "
                                 + failure);
             }
-            release(entries);
-            entries = null;
+            releaseAll(!keepsFiles);
             if (!keepsFiles) {
                 files.keepOnly(null);
             }
         }
     }
 
-    private static void release(@Nullable GraphEntries entries) {
+    private void releaseAll(boolean discards) {
+        release(former, discards);
+        release(entries, discards);
+        former = null;
+        entries = null;
+    }
+
+    private static void release(@Nullable GraphEntries entries, boolean discards) {
         try {
             if (entries != null) {
+                if (discards) {
+                    entries.vectors.discard();
+                }
                 entries.vectors.close();
             }
         } catch (IOException failure) {

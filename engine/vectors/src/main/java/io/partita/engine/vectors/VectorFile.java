@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ final class VectorFile implements AutoCloseable {
     private final CRC32C checksum = new CRC32C();
     private volatile FloatBuffer[] chunks = {};
     private int size;
+
+    /** Its owner, and the searches that are under way. */
+    private final AtomicInteger users = new AtomicInteger(1);
+
+    private volatile boolean isDiscarded;
 
     /** @param path null for the heap */
     VectorFile(@Nullable Path path, int dimensions) throws IOException {
@@ -105,11 +111,24 @@ final class VectorFile implements AutoCloseable {
         }
     }
 
-    /** The mappings stay valid, so a search that is under way still ends. */
+    /** Adds a user, which has to close this too. */
+    void retain() {
+        users.incrementAndGet();
+    }
+
+    /** Has the last user cut the file to nothing. A mapping would keep the space of a deleted file until the garbage collector finds it. */
+    void discard() {
+        isDiscarded = true;
+    }
+
     @Override
     public void close() throws IOException {
-        if (file != null) {
-            file.close();
+        if (users.decrementAndGet() == 0 && file != null) {
+            try (file) {
+                if (isDiscarded) {
+                    file.truncate(0);
+                }
+            }
         }
     }
 }
