@@ -196,6 +196,7 @@ final class CatalogCache {
             if (isOvertaken || version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
                 tables.remove(name, table);
+                doubted.put(name, description);
                 if (replaced != null || isOvertaken) {
                     // No refresh looks at the table now, so no plan may rest on its former description.
                     version.incrementAndGet();
@@ -279,7 +280,7 @@ final class CatalogCache {
     /** Keeps the sizes, and with them the plans, of a table that was described again only because another one has changed. */
     private TableDescription unlessUnchanged(String name, TableDescription now) {
         TableDescription before = doubted.remove(name);
-        return before != null && expired.containsKey(name) && Staleness.areAlike(before, now) ? before : now;
+        return before != null && Staleness.areAlike(before, now) ? before : now;
     }
 
     private void expire(String name) {
@@ -424,6 +425,7 @@ final class CatalogCache {
     void invalidate(String table) {
         forget(() -> {
             expired.remove(table);
+            doubted.remove(table);
             tables.remove(table);
             timesToLive.remove(table);
             rights.remove(table);
@@ -435,6 +437,7 @@ final class CatalogCache {
     void invalidateAll() {
         forget(() -> {
             expired.clear();
+            doubted.clear();
             tables.clear();
             timesToLive.clear();
             rights.clear();

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -238,5 +241,29 @@ class SqlCatalogTest {
         bench.advance(REFRESH);
         bench.catalog().version();
         assertThat(asked).contains("items", "others");
+    }
+
+    @Test
+    void aDescriptionThatWasOvertakenKeepsItsSizesAndSoItsPlans() {
+        try (Bench own = Bench.withTable()) {
+            String name = own.table().name();
+            AtomicReference<Runnable> meanwhile = new AtomicReference<>();
+            SqlCatalog asking = new SqlCatalog(
+                    new ForwardingStore(own.plainStore()) {
+                        @Override
+                        public TableDescription describeTable(String table) {
+                            meanwhile.getAndSet(() -> {}).run();
+                            return super.describeTable(table);
+                        }
+                    },
+                    own.clock(),
+                    Runnable::run);
+            meanwhile.set(() -> asking.invalidate("another"));
+            assertThat(asking.table(name).description().size().items()).isZero();
+
+            own.put(Bench.item("p", "a", "s", 1));
+
+            assertThat(asking.table(name).description().size().items()).isZero();
+        }
     }
 }

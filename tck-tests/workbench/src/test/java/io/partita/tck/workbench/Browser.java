@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,7 +22,6 @@ import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
-import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -36,10 +34,10 @@ final class Browser implements AutoCloseable {
 
     /** The parts that scroll sideways although they should not, and the fields that are too narrow to read. */
     private static final String MISFITS = """
-            const all = selector => [...document.querySelectorAll(selector)].filter(e => e.clientWidth > 0);
-            return [...all('html, .content, .scrolling').filter(e => e.scrollWidth > e.clientWidth),
-                    ...all('textarea.value').filter(e => e.clientWidth < 120)].map(e => e.tagName + '.' + e.className);
-            """;
+        const all = selector => [...document.querySelectorAll(selector)].filter(e => e.clientWidth > 0);
+        return [...all('html, .content, .scrolling').filter(e => e.scrollWidth > e.clientWidth),
+                ...all('textarea.value').filter(e => e.clientWidth < 120)].map(e => e.tagName + '.' + e.className);
+        """;
 
     private final Path downloads;
     private final ChromeDriver driver;
@@ -116,8 +114,8 @@ final class Browser implements AutoCloseable {
 
     private WebElement element(String selector, String text) {
         Object found = driver.executeScript(
-                "return [..." + SCOPE + ".querySelectorAll(arguments[0])]"
-                        + ".find(e => !e.matches(':disabled, [inert] *') && (e.ariaLabel ?? e.textContent) === arguments[1])",
+                "return [..." + SCOPE + ".querySelectorAll(arguments[0])].find(e => !e.matches(':disabled, [inert] *')"
+                        + " && (e.ariaLabel ?? e.textContent) === arguments[1])",
                 selector,
                 text);
         assertThat(found).as("%s %s in %s", selector, text, text()).isNotNull();
@@ -140,12 +138,32 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    /** Opens the first cell with exactly this text. */
+    /** Opens the first cell with exactly this text. The clicks carry their count, because ChromeDriver counts two that are half a second apart as single ones. */
     Browser doubleClick(String cell) {
         until(() -> {
             WebElement found = element("td", cell);
             driver.executeScript("arguments[0].scrollIntoView({block: 'center', inline: 'center'})", found);
-            new Actions(driver, Duration.ZERO).doubleClick(found).perform();
+            List<?> centre = (List<?>) driver.executeScript(
+                    "const box = arguments[0].getBoundingClientRect(); return [box.x + box.width / 2, box.y +"
+                            + " box.height / 2]",
+                    found);
+            for (int count = 1; count <= 2; count++) {
+                for (String type : List.of("mousePressed", "mouseReleased")) {
+                    driver.executeCdpCommand(
+                            "Input.dispatchMouseEvent",
+                            Map.of(
+                                    "type",
+                                    type,
+                                    "x",
+                                    centre.get(0),
+                                    "y",
+                                    centre.get(1),
+                                    "button",
+                                    "left",
+                                    "clickCount",
+                                    count));
+                }
+            }
         });
         return this;
     }
@@ -208,8 +226,9 @@ final class Browser implements AutoCloseable {
         until(() -> {
             WebElement list = element("select", label);
             driver.executeScript(
-                    "const [list, text] = arguments; list.selectedIndex = [...list.options].findIndex(option => option.text === text);"
-                            + " for (const kind of ['input', 'change']) list.dispatchEvent(new Event(kind, {bubbles: true}))",
+                    "const [list, text] = arguments; list.selectedIndex = [...list.options].findIndex(option =>"
+                            + " option.text === text); for (const kind of ['input', 'change']) list.dispatchEvent(new"
+                            + " Event(kind, {bubbles: true}))",
                     list,
                     option);
         });
