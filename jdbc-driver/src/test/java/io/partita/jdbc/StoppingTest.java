@@ -94,7 +94,7 @@ class StoppingTest {
         hook = () -> statement.cancel();
         // The cancellation comes just before the wait, because the store may fill the index at any moment.
         // The items are not checked first, because the attribute is a key already.
-        asked.set(3);
+        asked.set(1);
         assertRefused("08007", () -> statement.execute("CREATE GLOBAL INDEX by_x ON orders (total)"))
                 .hasMessageContaining("goes on filling");
     }

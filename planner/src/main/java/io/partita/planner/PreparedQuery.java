@@ -16,6 +16,7 @@ import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.inspect.explain.PlanExplanation;
 import io.partita.planner.execute.inspect.forecast.Forecast;
+import io.partita.planner.execute.schema.DefinitionLocks;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -316,6 +317,32 @@ public final class PreparedQuery {
         }
         CompiledStatement statement = executable();
         requireAll(statement, parameters);
+        if (!(statement.plan() instanceof Plan.Defining)) {
+            return attempt(statement, null, parameters, execution, executor);
+        }
+        try (DefinitionLocks locks = executor.definitionLocks(execution)) {
+            return attempt(locked(statement, locks), locks, parameters, execution, executor);
+        }
+    }
+
+    /** Returns the statement as it is bound under its locks, which another definition may have held. */
+    private CompiledStatement locked(CompiledStatement first, @Nullable DefinitionLocks locks) {
+        CompiledStatement statement = first;
+        while (locks != null
+                && statement.plan() instanceof Plan.Defining plan
+                && locks.lock(plan, statement.definitions())) {
+            statement = current();
+        }
+        return statement;
+    }
+
+    private Outcome attempt(
+            CompiledStatement first,
+            @Nullable DefinitionLocks locks,
+            List<@Nullable AttributeValue> parameters,
+            Execution execution,
+            PlanExecutor executor) {
+        CompiledStatement statement = first;
         statement.warnings().forEach(execution::warn);
         long requests = execution.tally().requests();
         Contention contention = null;
@@ -335,7 +362,7 @@ public final class PreparedQuery {
                             : engine.compiler().placed(failure, text, options);
                 }
             }
-            statement = replanned(statement, execution);
+            statement = locked(replanned(statement, execution), locks);
         }
     }
 
@@ -364,7 +391,8 @@ public final class PreparedQuery {
     private Contention beforeNextPlan(@Nullable Contention contention, QueryException refusal, Execution execution) {
         if (contention != null && !contention.pause()) {
             throw OutdatedPlans.conflict(
-                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout",
+                    "other clients altered the table before each attempt of the statement, which has changed nothing;"
+                            + " try again, or raise lockTimeout",
                     refusal);
         }
         Plan plan = executed(compiled.plan());
@@ -418,7 +446,8 @@ public final class PreparedQuery {
             } else if (failure.code() == QueryErrorCode.SCAN_REFUSED) {
                 execution.warn(new Execution.Warning(
                         Execution.Warning.PLAIN_PLAN,
-                        "the statement reads by the first columns of its keys, which may cost much more than the plan that was refused: "
+                        "the statement reads by the first columns of its keys, which may cost much more than the plan"
+                                + " that was refused: "
                                 + failure.getMessage()));
             }
             return outcome;

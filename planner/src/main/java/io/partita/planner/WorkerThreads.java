@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -20,6 +21,16 @@ final class WorkerThreads {
     private final ThreadPoolExecutor executor;
 
     private final ScheduledThreadPoolExecutor timer;
+
+    /** Each task gets a thread, because one renewal may wait for a leader while another is due. */
+    private final ThreadPoolExecutor renewals = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            daemons("partita-locks-renewal-"),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     WorkerThreads() {
         executor = new ThreadPoolExecutor(
@@ -45,8 +56,8 @@ final class WorkerThreads {
 
     /** Runs a task after a delay, unless the engine is closed by then. */
     void schedule(Duration delay, Runnable task) {
-        Future<?> unused =
-                timer.schedule(CurrentUser.bind(CurrentUser.get(), task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        Runnable bound = CurrentUser.bind(CurrentUser.get(), task);
+        Future<?> unused = timer.schedule(() -> renewals.execute(bound), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     static final class Sleep implements Workers.Pause {
@@ -64,5 +75,6 @@ final class WorkerThreads {
     void stop() {
         executor.shutdown();
         timer.shutdownNow();
+        renewals.shutdownNow();
     }
 }

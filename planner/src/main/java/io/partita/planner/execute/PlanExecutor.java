@@ -208,7 +208,7 @@ public final class PlanExecutor {
                         copied.add(items);
                         return items;
                     });
-            new DefinitionLocks(transactions, catalog, context).around(defining, () -> executor.execute(defining));
+            executor.execute(defining);
             execution.withdrawAdvice();
             return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
                     ? new Outcome.Done()
@@ -228,7 +228,8 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.OfPort) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
-                    "this statement works only on PostgreSQL's port; JDBC has methods for cursors, prepared statements and properties");
+                    "this statement works only on PostgreSQL's port; JDBC has methods for cursors, prepared statements"
+                            + " and properties");
         } else if (plan instanceof Plan.SettingConstraints setting) {
             return setConstraints(setting, execution);
         } else if (plan instanceof Plan.CheckingTable checking) {
@@ -250,7 +251,8 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "COPY needs a stream of rows; call copyIn or copyOut of PartitaStatement, or use the shell: a script, or \\copy");
+                    "COPY needs a stream of rows; call copyIn or copyOut of PartitaStatement, or use the shell: a"
+                            + " script, or \\copy");
         } else if (plan instanceof Plan.Explaining explaining) {
             return new Outcome.Rows(explain(explaining, arguments, execution));
         }
@@ -302,7 +304,8 @@ public final class PlanExecutor {
                     QueryErrorCode.TRANSACTION_REFUSED,
                     isDryRun
                             ? "a dry run would not see the writes of this transaction; commit them first"
-                            : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
+                            : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the"
+                                    + " statement by itself, with autocommit");
         }
         PlanExecutor alone = new PlanExecutor(this, transactions.store(), null);
         return new BulkRun(new BulkTarget(
@@ -681,6 +684,11 @@ public final class PlanExecutor {
         return write instanceof WritePlan.PutEach put
                 ? new QueriedItems(rows.apply(put.query()), put.attributes())
                 : null;
+    }
+
+    /** The locks for one definition, which the caller closes. */
+    public DefinitionLocks definitionLocks(Execution execution) {
+        return new DefinitionLocks(transactions, catalog, execution);
     }
 
     public boolean isInTransaction() {

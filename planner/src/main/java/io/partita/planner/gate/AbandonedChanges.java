@@ -11,6 +11,7 @@ import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.schema.change.ChangeRecovery;
+import io.partita.planner.execute.schema.change.DraftHeartbeat;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
@@ -64,7 +65,8 @@ final class AbandonedChanges {
                     if (failures.merge(table.name(), 1, Integer::sum) == 2) {
                         LOG.log(
                                 System.Logger.Level.WARNING,
-                                "The interrupted change of table {0} cannot be ended yet; CHECK TABLE tries it with the rights of its user: {1}",
+                                "The interrupted change of table {0} cannot be ended yet; CHECK TABLE tries it with"
+                                        + " the rights of its user: {1}",
                                 table.name(),
                                 failure.getMessage());
                     }
@@ -84,7 +86,8 @@ final class AbandonedChanges {
         String name = table.name().substring(prefix.length());
         if (mayBeAbandoned(prefix, name, change)
                 && leases.hasExpired(
-                        table.name(), List.of(change.owner(), change.renewed()), patience(table.name(), change))) {
+                        table.name(), List.of(change.owner(), change.renewed()), patience(table.name(), change))
+                && !DraftHeartbeat.keeps(change, engine, prefix)) {
             Execution execution = Execution.of(SessionOptions.DEFAULT);
             catalogs.apply(prefix).recover(name, change, execution);
             engine.catalogWatch().publish();

@@ -2,6 +2,7 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.Identifier;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds the statements that define or show tables.  */
 public final class DefinitionBinder {
+    /** Dumps revoke from PUBLIC, which has no rights here. */
+    private static final Pattern OF_USERS =
+            Pattern.compile("(?is)REVOKE\\b(?!.*\\bFROM\\s+PUBLIC(\\s+(CASCADE|RESTRICT))?$).*");
 
     /** The statements without an effect whose aim is reached already: they drop what cannot exist, or ask for the schema public. */
     private static final Pattern ALREADY_TRUE =
@@ -85,7 +89,14 @@ public final class DefinitionBinder {
         } else if (statement instanceof Statement.Analyze analyze) {
             return new Plan.Analyzing(analyze.tables());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
-            if (!ALREADY_TRUE.matcher(foreign.text()).lookingAt()) {
+            if (OF_USERS.matcher(foreign.text()).matches()
+                    && !catalog.rights(SystemTable.VIEWS.tableName()).user().isEmpty()) {
+                throw new QueryException(
+                        QueryErrorCode.NOT_SUPPORTED,
+                        "REVOKE would take no right away, because policies decide what a user may do; run 'partita"
+                                + " policy detach POLICY USER', or attach a policy that denies it",
+                        foreign.position());
+            } else if (!ALREADY_TRUE.matcher(foreign.text()).lookingAt()) {
                 foreign.reason()
                         .ifPresentOrElse(
                                 reason -> binding.warnWithoutEffect(foreign.text(), reason),

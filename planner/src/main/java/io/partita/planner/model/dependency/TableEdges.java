@@ -23,13 +23,13 @@ import java.util.stream.Collectors;
  * @param owned its indexes, its constraints, and the sequences that go with it
  * @param used the types of its columns, and the sequences from which they draw
  */
-record TableEdges(String table, Set<SchemaObject> owned, Set<SchemaObject> used) {
+public record TableEdges(String table, Set<SchemaObject> owned, Set<SchemaObject> used) {
     /** An engine keeps one object for each definition, so all catalogs of a process derive its edges once. */
     private static final Map<TableDefinition, TableEdges> KNOWN =
             new MapMaker().weakKeys().makeMap();
 
     /** The edges of a definition that an engine knows, under the name that its table has in a catalog. */
-    static TableEdges of(String name, TableDefinition definition) {
+    public static TableEdges of(String name, TableDefinition definition) {
         TableEdges edges = KNOWN.get(definition);
         if (edges == null || !edges.table().equals(name)) {
             edges = derive(definition.withName(name), rulesOf(definition));

@@ -21,6 +21,9 @@ public record Lock(
         @Nullable PrimaryKey key,
         LockMode mode,
         @Nullable String item) {
+    /** No table has this name. Its keys stand for the names of a database. */
+    public static final String NAMES = "partita_names";
+
     private static final String PARTITION = "p";
     private static final String SORT = "s";
 
@@ -29,6 +32,25 @@ public record Lock(
 
     public Lock(String table, @Nullable PrimaryKey key, LockMode mode) {
         this(table, key, mode, null);
+    }
+
+    /** The lock of a name that a definition makes, drops or uses. */
+    public static Lock ofName(String name, LockMode mode) {
+        return new Lock(NAMES, PrimaryKey.of(AttributeValue.of(name)), mode);
+    }
+
+    /** Whether this is the lock of a name, under any prefix. */
+    public boolean isOfName() {
+        return key != null && table.endsWith(NAMES);
+    }
+
+    /** The lock that a draft has as long as it lives. Its key has two parts, so it meets no name. */
+    public static Lock ofDraft(String id, LockMode mode) {
+        return new Lock(NAMES, new PrimaryKey(AttributeValue.of(id), AttributeValue.of(id)), mode);
+    }
+
+    public boolean isOfDraft() {
+        return isOfName() && key.sort() != null;
     }
 
     public boolean isKept() {

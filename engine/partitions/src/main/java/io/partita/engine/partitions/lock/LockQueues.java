@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.LivingOwners;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
@@ -330,7 +331,7 @@ public final class LockQueues {
         if (now - sweptAt >= SWEEP_NANOS) {
             sweptAt = now;
             for (Owner owner : List.copyOf(owners.values())) {
-                if (now - owner.heardAt >= LockRequest.LEASE.toNanos()) {
+                if (now - owner.heardAt >= LockRequest.LEASE.toNanos() && !LivingOwners.contains(owner.id)) {
                     end(owner);
                     owners.remove(owner.id);
                 }

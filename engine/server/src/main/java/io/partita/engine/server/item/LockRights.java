@@ -16,10 +16,12 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.Grant;
+import io.partita.engine.server.policy.Permissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A user may lock what a commit of hers may write. For the parent of a new row, the right to check it suffices. */
@@ -40,6 +42,9 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
 
     /** @param writableTables receives the table if the user may write its rows whatever their keys */
     private boolean allows(Lock lock, Set<String> writableTables) {
+        if (lock.isOfName() && GatedTables.find(store, lock.table()) == null) {
+            return lock.isOfDraft() ? (lock.mode().isWeak() || mayDefine(lock)) : mayDefine(lock);
+        }
         for (Action write : WRITES) {
             TableUse use = use(write, lock);
             if (allows(use, lock)) {
@@ -52,6 +57,19 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
         boolean isOfParent =
                 lock.mode() == LockMode.FOR_KEY_SHARE || (lock.key() == null && lock.mode() == LockMode.ROW_SHARE);
         return isOfParent && allows(use(Action.CONDITION_CHECK_ITEM, lock), lock);
+    }
+
+    /** Only a user who can define something may keep other definitions waiting. */
+    private boolean mayDefine(Lock name) {
+        String prefix = name.table().substring(0, name.table().length() - Lock.NAMES.length());
+        Permissions user = permission.ofUser();
+        return user == null
+                || Stream.of(Action.CREATE_TABLE, Action.UPDATE_TABLE, Action.DELETE_TABLE)
+                        .anyMatch(user::allowsSomewhere)
+                || Stream.of(SystemTable.VIEWS, SystemTable.SEQUENCES)
+                        .anyMatch(table -> permission.grant(
+                                        Access.of(Action.PUT_ITEM, resources.table(prefix + table.tableName())))
+                                != Grant.NO_ITEMS);
     }
 
     /** Throws ACCESS_DENIED, in the words of the policies if they refuse the write outright. */

@@ -61,10 +61,14 @@ final class ChangeLease implements Fence, AutoCloseable {
 
     /** @param isStored false where the record cannot hold a change, which then is neither exclusive nor recovered */
     ChangeLease(ChangeContext context, SqlTable table, boolean isStored) {
+        this(context, table, isStored, context.catalog().randomUuid().toString());
+    }
+
+    ChangeLease(ChangeContext context, SqlTable table, boolean isStored, String owner) {
         this.context = context;
         this.table = table;
         this.isStored = isStored;
-        this.owner = context.catalog().randomUuid().toString();
+        this.owner = owner;
         this.exclusiveFrom = context.nanoTime();
         LIVING.put(owner, context.catalog());
     }
@@ -85,7 +89,8 @@ final class ChangeLease implements Fence, AutoCloseable {
         return ofOwner != catalog
                 && (change.renewed() == PendingChange.RELEASED
                         || catalog.leases()
-                                .hasExpired(held.name(), List.of(change.owner(), change.renewed()), duration(catalog)));
+                                .hasExpired(held.name(), List.of(change.owner(), change.renewed()), duration(catalog)))
+                && !DraftHeartbeat.keeps(change, context.store(), "");
     }
 
     static boolean isAtWorkInProcess(String owner) {

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leases by which a draft keeps all other writers from its tables. Each is an ordinary change that has done nothing, so any
@@ -49,6 +50,7 @@ public final class TableHolds implements AutoCloseable {
     private final Map<String, ChangeLease> leases = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Runnable renewal = this::renew;
+    private @Nullable DraftHeartbeat heartbeat;
     private boolean isClosed;
     private boolean isCommitting;
     private volatile Runnable otherRenewal = () -> {};
@@ -86,7 +88,8 @@ public final class TableHolds implements AutoCloseable {
                 && catalog.rights(GuardOwners.original(table)).denied().contains(CallerRights.OWNING)) {
             throw new StoreException(
                     ErrorCode.ACCESS_DENIED,
-                    "a transaction with definitions or very many rows needs the permissions to read, write, create, alter and drop all of \""
+                    "a transaction with definitions or very many rows needs the permissions to read, write, create,"
+                            + " alter and drop all of \""
                             + table + "\"; grant them, or run the statement by itself and on fewer rows");
         }
     }
@@ -124,7 +127,11 @@ public final class TableHolds implements AutoCloseable {
         if (isClosed) {
             throw lost(table.name());
         }
-        ChangeLease lease = new ChangeLease(context(Execution.of(SessionOptions.DEFAULT)), table, true);
+        Execution own = Execution.of(SessionOptions.DEFAULT);
+        if (heartbeat == null) {
+            heartbeat = new DraftHeartbeat(randomUuid().toString(), transactions.newLocks(), waiting(own));
+        }
+        ChangeLease lease = new ChangeLease(context(own), table, true, heartbeat.nextOwner());
         try {
             lease.hold(Steps.undoing(
                     List.of(), false, List.of(), table.definition().schema()));
@@ -195,7 +202,8 @@ public final class TableHolds implements AutoCloseable {
 
     private void renewLeases() {
         locked(() -> {
-            for (ChangeLease lease : isCommitting ? List.<ChangeLease>of() : leases.values()) {
+            boolean areKept = isCommitting || (heartbeat != null && heartbeat.standsForLeases());
+            for (ChangeLease lease : areKept ? List.<ChangeLease>of() : leases.values()) {
                 try {
                     lease.keep();
                 } catch (StoreException | QueryException lostOrUnreachable) {
@@ -240,6 +248,9 @@ public final class TableHolds implements AutoCloseable {
             isClosed = true;
             transactions.locks().forget(renewal);
             retain(Set.of());
+            if (heartbeat != null) {
+                heartbeat.close();
+            }
             return leases;
         });
     }

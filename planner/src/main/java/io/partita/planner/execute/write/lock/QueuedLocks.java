@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.LivingOwners;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
@@ -123,14 +124,24 @@ final class QueuedLocks {
         }
     }
 
-    /** Whether the engine still has a lock that it has granted. */
-    boolean holds(Lock lock) {
-        return ask(Step.CHECK, List.of(lock)).held() == 1;
+    /** The first of some granted locks that the engine no longer has, or null. */
+    @Nullable
+    Lock findLost(List<Lock> locks) {
+        for (List<Lock> some : Lists.partition(locks, LockRequest.MOST_LOCKS)) {
+            int held = ask(Step.CHECK, some).held();
+            if (held < some.size()) {
+                return some.get(held);
+            }
+        }
+        return null;
     }
 
     private LockAnswer ask(Step step, List<Lock> locks) {
         CallLimit.current().check();
         table.watch(renewal);
+        if (homes.isEmpty() && table.store().capabilities().hasItemsInProcess()) {
+            LivingOwners.add(owner);
+        }
         LockAnswer answer;
         try {
             answer = send(new LockRequest(step, owner, locks, List.of()));
@@ -233,6 +244,7 @@ final class QueuedLocks {
     /** Ends all locks, and takes no more. */
     void close() {
         isClosed = true;
+        LivingOwners.remove(owner);
         table.forget(renewal);
         tell(Step.END, List.of());
     }

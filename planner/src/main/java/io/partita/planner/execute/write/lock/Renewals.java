@@ -6,12 +6,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
-/** Runs tasks at a fixed interval, and has no timer while there are none. Safe to share between threads. */
+/** Runs tasks at a fixed interval, and has no timer while there are none. No task waits for another. Safe to share between threads. */
 final class Renewals {
     private final Duration interval;
     private final BiConsumer<Duration, Runnable> timer;
     private final Runnable afterRound;
     private final Set<Runnable> tasks = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> running = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
     Renewals(Duration interval, BiConsumer<Duration, Runnable> timer, Runnable afterRound) {
@@ -37,11 +38,23 @@ final class Renewals {
 
     private void runAll() {
         try {
-            tasks.forEach(Runnable::run);
-            afterRound.run();
+            tasks.forEach(this::start);
+            start(afterRound);
         } finally {
             isScheduled.set(false);
             schedule();
+        }
+    }
+
+    private void start(Runnable task) {
+        if (running.add(task)) {
+            timer.accept(Duration.ZERO, () -> {
+                try {
+                    task.run();
+                } finally {
+                    running.remove(task);
+                }
+            });
         }
     }
 }

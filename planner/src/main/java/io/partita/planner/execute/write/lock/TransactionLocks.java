@@ -15,6 +15,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionObserver;
 import io.partita.planner.model.session.SessionOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -55,7 +56,9 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
 
     private final Set<Lock> undoable = ConcurrentHashMap.newKeySet();
     private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
-    private final Set<Lock> ofTables = ConcurrentHashMap.newKeySet();
+
+    /** The locks of whole tables and of names, which the commit checks. */
+    private final Set<Lock> checked = ConcurrentHashMap.newKeySet();
 
     /** The locks of tables that the store does not offer to this user. */
     private final Set<Lock> refused = new HashSet<>();
@@ -401,6 +404,25 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
+    /**
+     * Locks names as {@link #lockIfOffered} does. Returns whether it had to wait.
+     *
+     * @throws QueryException LOCK_NOT_AVAILABLE, or DEADLOCK
+     */
+    public boolean lockNames(List<Lock> locks, Execution execution) {
+        boolean hasWaited =
+                !execution.apply(() -> lockIfOffered(locks, new Contention(pause, execution, Duration.ZERO)));
+        for (Lock lock : locks) {
+            if (hasWaited) {
+                lockIfAllowed(lock, execution);
+            }
+            if (undoable.contains(lock)) {
+                checked.add(lock);
+            }
+        }
+        return hasWaited;
+    }
+
     /** Names what has to end together with the locks if the transaction loses a deadlock. */
     public void onDeadlock(Runnable action) {
         beforeGivingWay = action;
@@ -419,7 +441,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         } else if (obstacle != Obstacle.NONE) {
             throw unavailable(lock, waiting);
         }
-        ofTables.add(lock);
+        checked.add(lock);
     }
 
     /** How many locks it has that are not recorded, which is also a position for {@link #releaseSince}. */
@@ -441,7 +463,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
                 return;
             }
             ended.forEach(undoable::remove);
-            ended.forEach(ofTables::remove);
+            ended.forEach(checked::remove);
             later.removeIf(lock -> !undoable.contains(lock));
         }
         if (hasQueues) {
@@ -452,17 +474,16 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
-    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one or that of a table. */
+    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one, or that of a table or a name. */
     public void checkBeforeCommit() {
         requireOpen();
         try {
             if (!kept.isEmpty() && !queues.confirm(new Contention(pause, Execution.of(SessionOptions.DEFAULT)))) {
                 throw LockOwner.lost("a lock of the transaction has expired");
             }
-            for (Lock lock : ofTables) {
-                if (!queues.holds(lock)) {
-                    throw LockOwner.lost("the transaction has lost the lock of " + names.apply(lock));
-                }
+            Lock lost = queues.findLost(List.copyOf(checked));
+            if (lost != null) {
+                throw LockOwner.lost("the transaction has lost the lock of " + names.apply(lost));
             }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
@@ -471,7 +492,10 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
 
     /** The tables that it has locked as a whole. */
     public Set<String> tables() {
-        return ofTables.stream().map(Lock::table).collect(Collectors.toSet());
+        return checked.stream()
+                .filter(lock -> lock.key() == null)
+                .map(Lock::table)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isAdvisory(Lock lock) {

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.system.SystemTable;
@@ -54,6 +55,8 @@ public record Transactions(
     private String name(Lock lock) {
         if (lock.key() == null) {
             return "the table \"" + lock.table() + '"';
+        } else if (lock.isOfName() || lock.table().equals(SystemTable.TYPES.tableName())) {
+            return "the name \"" + ((AttributeValue.StringValue) lock.key().partition()).value() + '"';
         }
         return SystemTable.isCompanion(lock.table())
                 ? "a unique value that the statement needs"

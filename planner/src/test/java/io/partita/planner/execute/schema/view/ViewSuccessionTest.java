@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.testing.Bench;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,13 +179,27 @@ class ViewSuccessionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                SWAP,
-                SWAP + ", RENAME TO wares",
-                SWAP + ", RENAME COLUMN id TO code",
-                "ALTER TABLE goods RENAME TO wares"
-            })
+    @ValueSource(strings = {SWAP + ", RENAME TO wares", "ALTER TABLE goods RENAME TO wares"})
+    void aNewViewWaitsWhileItsTableIsRenamed(String change) {
+        SessionOptions impatient = SessionOptions.DEFAULT.withTransactions(
+                SessionOptions.DEFAULT.transactions().withLockTimeout(Duration.ZERO));
+        createShop();
+
+        run(
+                client(write -> {
+                    if (write == 3) {
+                        assertThatThrownBy(() ->
+                                        client().prepare(LATE, impatient).execute(List.of(), Execution.of(impatient)))
+                                .hasMessageContaining("has locked the name");
+                    }
+                }),
+                change);
+
+        assertViews(client());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SWAP, SWAP + ", RENAME COLUMN id TO code"})
     void aViewThatIsCreatedBeforeTheTableIsHeldFollows(String change) {
         createShop();
 

@@ -39,7 +39,9 @@ final class LeasesTest {
 
     private final Bench bench = new Bench();
     private final Queue<Runnable> timers = new ArrayDeque<>();
-    private final RowLocks living = new RowLocks(bench.store(), bench.clock(), (delay, task) -> timers.add(task));
+    private final Queue<Runnable> started = new ArrayDeque<>();
+    private final RowLocks living =
+            new RowLocks(bench.store(), bench.clock(), (delay, task) -> (delay.isZero() ? started : timers).add(task));
     private final RowLocks dead = new RowLocks(bench.store(), bench.clock(), (delay, task) -> {});
 
     @AfterEach
@@ -128,11 +130,11 @@ final class LeasesTest {
         assertThat(take(owner, ROW, true)).isTrue();
         for (int i = 0; i < 5; i++) {
             bench.advance(RowLocks.LEASE.minusSeconds(1));
-            timers.remove().run();
+            runRound();
             assertThat(take(dead.owner("rival"), ROW, false)).isFalse();
         }
         owner.close();
-        timers.remove().run();
+        runRound();
         assertThat(timers).isEmpty();
         assertThat(items()).isZero();
     }
@@ -143,7 +145,7 @@ final class LeasesTest {
         bench.advance(RowLocks.LEASE);
         LockOwner owner = living.owner("living");
         assertThat(take(owner, PrimaryKey.of(AttributeValue.of(2)), true)).isTrue();
-        timers.remove().run();
+        runRound();
         assertThat(items()).isOne();
         commit(owner);
     }
@@ -199,5 +201,26 @@ final class LeasesTest {
         return owner.lockRecorded(
                 new Lock("jobs", row, exclusively ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE),
                 new Contention(duration -> {}, Execution.of(SessionOptions.DEFAULT), Duration.ZERO));
+    }
+
+    @Test
+    void aRenewalThatHangsDelaysNoOther() {
+        Runnable hanging = () -> {};
+        living.watch(hanging);
+        timers.remove().run();
+        started.clear();
+        assertThat(take(living.owner("living"), ROW, true)).isTrue();
+        for (int i = 0; i < 3; i++) {
+            bench.advance(RowLocks.LEASE.minusSeconds(1));
+            runRound();
+            assertThat(take(dead.owner("rival"), ROW, false)).isFalse();
+        }
+    }
+
+    private void runRound() {
+        timers.remove().run();
+        while (!started.isEmpty()) {
+            started.remove().run();
+        }
     }
 }
