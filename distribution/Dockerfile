@@ -13,4 +13,4 @@ ENV JAVA_OPTS=-XX:MaxRAMPercentage=50
 VOLUME /var/lib/partita
 EXPOSE 8000
 ENTRYPOINT ["partita"]
-CMD ["server", "--data", "/var/lib/partita", "--host", "0.0.0.0"]
+CMD ["server", "--data", "/var/lib/partita", "--host", "0.0.0.0", "--tls-cert", "/etc/partita/tls.pem", "--tls-key", "/etc/partita/tls.key"]

@@ -97,9 +97,10 @@ class ArchiveIT {
     @Test
     void bashCompletesCommandsAndOptions() throws Exception {
         assertThat(run("""
-                set +e; source $1/completion/partita.bash
-                complete_line() { COMP_LINE="$*" COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _complete_partita; echo "${COMPREPLY[@]}"; }
-                complete_line partita du; complete_line partita dump --sch""")).isEqualTo("dump\n--schema-only\n");
+            set +e; source $1/completion/partita.bash
+            complete_line() { COMP_LINE="$*" COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _complete_partita; echo "${COMPREPLY[@]}"; }
+            complete_line partita du; complete_line partita dump --sch\
+            """)).isEqualTo("dump\n--schema-only\n");
     }
 
     /** The commands get a directory and ports of this test, and listen only on this machine. */
@@ -108,14 +109,17 @@ class ArchiveIT {
     void theCommandsOfTheServiceAndTheContainerServeOneDatabase() throws Exception {
         String unit = Files.readString(directory.resolve(NAME).resolve("systemd/partita.service"));
         String container = Files.readString(Path.of("Dockerfile"));
-        assertThat(container).contains("VERSION=" + Checkout.VERSION);
+        assertThat(container).contains("VERSION=" + Checkout.VERSION, "--tls-cert");
 
         serve(
                 Checkout.find("ExecStart=(.*)", unit),
                 "sql -e 'CREATE TABLE things (id INT PRIMARY KEY); INSERT INTO things VALUES (4711)'");
 
         assertThat(serve(
-                        "partita " + Checkout.find("CMD \\[(.*)]", container).replace(",", ""),
+                        "partita "
+                                + Checkout.find("CMD \\[(.*)]", container)
+                                        .replace(",", "")
+                                        .replaceFirst("\"--tls-cert.*", ""),
                         "export --table things"))
                 .isEqualTo("id\r\n4711\r\n");
     }

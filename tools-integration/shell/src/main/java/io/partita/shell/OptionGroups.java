@@ -14,8 +14,9 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class OptionGroups implements IHelpSectionRenderer {
     private record Group(String title, List<String> options) {}
 
-    private static final Group CLUSTER_CERTIFICATES =
-            new Group("TLS between nodes:", List.of("--cluster-certificate", "--cluster-key", "--cluster-authority"));
+    private static final Group CLUSTER_CERTIFICATES = new Group(
+            "TLS between nodes:",
+            List.of("--cluster-certificate", "--cluster-key", "--cluster-authority", "--cluster-tls-proxy"));
 
     private static final List<Group> SERVING = List.of(
             new Group("Cache:", List.of("--upstream", "--size", "--item-ttl", "--query-ttl", "--max-rate")),
@@ -31,6 +32,7 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--advertise-clients",
                             "--tls-cert",
                             "--tls-key",
+                            "--tls-proxy",
                             "--max-connections",
                             "--region",
                             "--account")),
@@ -47,6 +49,7 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--split-size",
                             "--split-load",
                             "--move-rate",
+                            "--election-timeout",
                             "--replace-after",
                             "--scrub-every")),
             new Group(
@@ -58,8 +61,9 @@ final class OptionGroups implements IHelpSectionRenderer {
             new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
             new Group("Testing:", List.of("--table-delay", "--ttl-delay")));
 
-    private static final List<Group> CLUSTER =
-            List.of(new Group("Connection:", List.of("--at", "--cluster")), CLUSTER_CERTIFICATES);
+    private static final List<Group> CLUSTER = List.of(
+            new Group("Connection:", List.of("--at", "--cluster", "--credentials", "--key-file")),
+            CLUSTER_CERTIFICATES);
 
     private static final List<Group> CREDENTIALS =
             List.of(new Group("Credentials:", List.of("--data", "--credentials", "--key-file")));

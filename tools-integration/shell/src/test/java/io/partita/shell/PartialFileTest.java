@@ -26,10 +26,10 @@ class PartialFileTest {
     }
 
     @Test
-    void isPrivateUntilItIsFinished() throws IOException {
+    void isPrivateAlsoInPlaceOfAnOpenFile() throws IOException {
         Path target = directory.resolve("rows.csv");
-        assertThat(exported(target)).isEqualTo(mode(Files.createFile(directory.resolve("other"))));
+        assertThat(exported(target)).isEqualTo("rw-------");
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(exported(target)).isEqualTo("rw-r-----");
+        assertThat(exported(target)).isEqualTo("rw-------");
     }
 }

@@ -28,17 +28,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PostgresqlPortTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            gateway mem:                                            | add --no-auth
-            gateway mem: --no-auth --host 0.0.0.0                   | other machines cannot reach
-            gateway mem: --host 0.0.0.0                             | needs --tls-cert
-            gateway mem: --no-auth -P dialect=sql                   | always have the dialect
-            gateway mem: --no-auth -P viewsFile=none.sql            | does not exist
-            server --memory --pg-port 0 --pg-property viewsFile=pom.xml | only CREATE VIEW
-            server --memory --pg-allow-loosening                    | need --pg-port
-            server --memory --pg-port 0 --max-sessions 0            | needs sessions
-            server --memory --pg-port 0 --pg-property scanpolicy=1  | scanPolicy
-            server --memory --pg-port 0 --pg-property cache=true    | does not apply
-            """)
+        gateway mem:                                            | add --no-auth
+        gateway mem: --no-auth --host 0.0.0.0                   | other machines cannot reach
+        gateway mem: --host 0.0.0.0                             | needs --tls-cert
+        server --memory --host 0.0.0.0                          | --tls-proxy
+        node --node-id a --data a --listen 0.0.0.0:7 --join a:7 | --cluster-tls-proxy
+        gateway mem: --no-auth -P dialect=sql                   | always have the dialect
+        gateway mem: --no-auth -P viewsFile=none.sql            | does not exist
+        server --memory --pg-port 0 --pg-property viewsFile=pom.xml | only CREATE VIEW
+        server --memory --pg-allow-loosening                    | need --pg-port
+        server --memory --pg-port 0 --max-sessions 0            | needs sessions
+        server --memory --pg-port 0 --pg-property scanpolicy=1  | scanPolicy
+        server --memory --pg-port 0 --pg-property cache=true    | does not apply
+        """)
     void optionsThatCannotTakeEffectAreRefused(String arguments, String cure) {
         CommandRun run = CommandRun.of((Object[]) arguments.split(" ", -1));
         assertThat(run.code()).isEqualTo(ExitCode.USAGE);
@@ -75,10 +77,10 @@ class PostgresqlPortTest {
                 assertThat(greeting).contains("may read 1000000 units an hour");
                 try (Connection client = connect(port(greeting));
                         Statement statement = client.createStatement()) {
-                    assertThat(
-                                    value(
-                                            statement,
-                                            "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near WHERE a.id = 'Basel'"))
+                    assertThat(value(
+                                    statement,
+                                    "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near"
+                                            + " WHERE a.id = 'Basel'"))
                             .isEqualTo("3");
                     assertThat(value(
                                     statement,
@@ -101,7 +103,8 @@ class PostgresqlPortTest {
                 Statement setup = owner.createStatement()) {
             setup.execute("CREATE TABLE app (pk STRING PARTITION KEY)");
             setup.execute(
-                    "INSERT INTO app SELECT VALUE item FROM [{'pk': 'ORDER#a', 'lines': [{'qty': 2}, {'qty': 3}]}, {'pk': 'USER#b'}] item");
+                    "INSERT INTO app SELECT VALUE item FROM [{'pk': 'ORDER#a', 'lines': [{'qty': 2}, {'qty': 3}]},"
+                            + " {'pk': 'USER#b'}] item");
             amazon.with((request, service) -> request.operation().matches("(Describe|List|Get|BatchGet).*|Query|Scan")
                             || !request.target().startsWith("DynamoDB")
                     ? service.apply(request)
@@ -116,10 +119,10 @@ class PostgresqlPortTest {
             try (Connection client = connect(port(greeting(gateway)));
                     Statement statement = client.createStatement()) {
                 statement.execute("DISCARD ALL");
-                assertThat(
-                                value(
-                                        statement,
-                                        "SELECT data_type FROM information_schema.columns WHERE table_name = 'lines' AND column_name = 'qty'"))
+                assertThat(value(
+                                statement,
+                                "SELECT data_type FROM information_schema.columns WHERE table_name = 'lines'"
+                                        + " AND column_name = 'qty'"))
                         .isEqualTo("numeric");
                 assertThat(value(statement, "SELECT SUM(qty) FROM lines")).isEqualTo("5");
                 assertThatThrownBy(() -> statement.execute("CREATE VIEW kept AS SELECT 1"))

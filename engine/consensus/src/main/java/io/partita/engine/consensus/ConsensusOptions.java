@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * How groups behave.
  *
  * @param electionTimeout how long members wait for a heartbeat of the leader before they elect another one; JRaft adds
- *     up to as much again by chance
+ *     up to as much again by chance. It is the least value of {@link ElectionTimeout}
  * @param patience how long a proposal waits for its outcome, and for room among those under way
  * @param leaseReads how a leader answers strong reads under the lease that its followers granted; null if it asks them
  *     for each read
@@ -43,6 +43,10 @@ public record ConsensusOptions(
 
     public ConsensusOptions withLeaseReads(@Nullable LeaseReads reads) {
         return new ConsensusOptions(electionTimeout, patience, reads, bytesInFlight, snapshots);
+    }
+
+    public ConsensusOptions withElectionTimeout(Duration timeout) {
+        return new ConsensusOptions(timeout, patience, leaseReads, bytesInFlight, snapshots);
     }
 
     int electionMillis() {

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import io.partita.engine.api.error.StoreException;
 
 /** What a group has to know of its replica. Called by JRaft's threads, so all of it must be quick. */
@@ -16,6 +17,9 @@ interface GroupEvents {
 
     /** This member follows another one from here on. */
     void onFollowing();
+
+    /** A leader was given up for its silence. The empty id stands for this member, which has missed the answers of its followers. */
+    void onSilentLeader(PeerId leader);
 
     /** Where the terms of this member are noted. */
     MemberTerms terms();

@@ -9,4 +9,9 @@ import java.util.concurrent.Executor;
  * @param peer its address
  * @param background where its snapshots are saved, one after the other
  */
-record GroupMember(ReplicaIdentity identity, HostAndPort peer, ConsensusOptions options, Executor background) {}
+record GroupMember(
+        ReplicaIdentity identity,
+        HostAndPort peer,
+        ConsensusOptions options,
+        Executor background,
+        ElectionTimeout timeout) {}

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import io.partita.engine.api.error.StoreException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ final class GroupState implements GroupEvents {
     private final long logBytes;
     private final MemberTerms terms = new MemberTerms();
     private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
+    private final AtomicReference<@Nullable PeerId> silentLeader = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Consumer<Boolean> leadershipListener = leads -> {};
     private volatile Runnable logListener = () -> {};
@@ -105,6 +107,17 @@ final class GroupState implements GroupEvents {
     @Override
     public void onFollowing() {
         nextLeader.complete(null);
+    }
+
+    @Override
+    public void onSilentLeader(PeerId leader) {
+        silentLeader.set(leader);
+    }
+
+    /** The last silent leader since the call before, or null. */
+    @Nullable
+    PeerId takeSilentLeader() {
+        return silentLeader.getAndSet(null);
     }
 
     @Override

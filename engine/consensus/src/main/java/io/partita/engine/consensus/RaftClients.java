@@ -1,13 +1,13 @@
 package io.partita.engine.consensus;
 
-import com.alipay.remoting.ExtendedNettyChannelHandler;
 import com.alipay.remoting.config.BoltClientOption;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRaftRpcFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.SPI;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;
@@ -19,26 +19,30 @@ import javax.net.ssl.SSLParameters;
  */
 @SPI(priority = 1)
 public final class RaftClients extends BoltRaftRpcFactory {
+    private static final ThreadLocal<PeerChecks> CHECKS = ThreadLocal.withInitial(() -> PeerChecks.NONE);
+
+    /** Starts a member. JRaft creates its client meanwhile, and has no way to pass a setting here. */
+    static boolean start(NodeImpl member, NodeOptions settings, PeerChecks checks) {
+        CHECKS.set(checks);
+        try {
+            return member.init(settings);
+        } finally {
+            CHECKS.remove();
+        }
+    }
+
     @Override
     public RpcClient createRpcClient(ConfigHelper<RpcClient> helper) {
         BoltRpcClient client = (BoltRpcClient) super.createRpcClient(helper);
-        client.getRpcClient().option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new WithoutHostNames());
+        client.getRpcClient()
+                .option(
+                        BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER,
+                        new ChannelHandlers(CHECKS.get().connecting(), List.of(new WithoutHostNames())));
         return client;
     }
 
     /** Runs once for each connection, after Bolt has added its handlers and before the handshake. */
-    private static final class WithoutHostNames extends ChannelInitializer<Channel>
-            implements ExtendedNettyChannelHandler {
-        @Override
-        public List<ChannelHandler> frontChannelHandlers() {
-            return List.of();
-        }
-
-        @Override
-        public List<ChannelHandler> backChannelHandlers() {
-            return List.of(this);
-        }
-
+    private static final class WithoutHostNames extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel channel) {
             SslHandler tls = channel.pipeline().get(SslHandler.class);

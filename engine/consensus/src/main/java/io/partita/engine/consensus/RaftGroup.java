@@ -61,6 +61,8 @@ public final class RaftGroup implements ConsensusGroup {
     private final Membership membership;
     private final Executor background;
     private final RaftConnections connections;
+    private final LeaderLosses losses;
+    private final ElectionTimeout timeout;
     private final Batching<RaftProposal> entries =
             new Batching<>(ENTRY, ENTRIES_UNDER_WAY, RaftProposal::weight, this::append);
     private final UnattendedProposals unattended;
@@ -88,6 +90,8 @@ public final class RaftGroup implements ConsensusGroup {
         this.membership = new Membership(name, node, options.patience());
         this.background = member.background();
         this.connections = new RaftConnections(node);
+        this.timeout = member.timeout();
+        this.losses = new LeaderLosses(node, state, timeout);
         this.unattended = new UnattendedProposals(options.patience());
         this.reads = new ReadRounds(node, node.getRaftOptions().getReadOnlyOptions());
         this.witnessedReads = new ReadRounds(node, ReadOnlyOption.ReadOnlyLeaseBased);
@@ -157,6 +161,7 @@ public final class RaftGroup implements ConsensusGroup {
         witnessedReads.tick();
         if (!state.isClosed()) {
             connections.mend();
+            losses.tend();
         }
     }
 
@@ -367,7 +372,7 @@ public final class RaftGroup implements ConsensusGroup {
 
     private Status await(CompletableFuture<Status> answer) {
         try {
-            return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);
+            return answer.get(Math.max(READ_MILLIS, 2L * timeout.millis()), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             return new Status(RaftError.ETIMEDOUT, "there was no answer in time");
         } catch (InterruptedException interruption) {

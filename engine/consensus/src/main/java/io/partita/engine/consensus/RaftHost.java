@@ -1,6 +1,7 @@
 package io.partita.engine.consensus;
 
 import com.alipay.remoting.ConnectionEventType;
+import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
@@ -26,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * The groups of one node, which share an address. Members on other nodes reach them there. So can any other program
- * that can connect, unless {@link TransportSecurity} was applied.
+ * that can connect, unless {@link TransportSecurity} was applied or the {@link PeerChecks} refuse it.
  */
 public final class RaftHost implements Consensus, AutoCloseable {
     private static final int RPC_THREADS = 16;
@@ -38,12 +39,13 @@ public final class RaftHost implements Consensus, AutoCloseable {
     private final HostAndPort address;
     private final ConsensusOptions options;
     private final Listening listening;
+    private final ElectionTimeout timeout;
     private final ExecutorService background;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final Set<RaftGroup> groups = ConcurrentHashMap.newKeySet();
 
     /** What takes requests, and what answers them. */
-    private record Listening(RpcServer server, ExecutorService requests) {}
+    private record Listening(RpcServer server, ExecutorService requests, PeerChecks checks) {}
 
     private RaftHost(String cluster, String node, HostAndPort address, ConsensusOptions options, Listening listening) {
         this.cluster = cluster;
@@ -51,6 +53,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
         this.address = address;
         this.options = options;
         this.listening = listening;
+        this.timeout = new ElectionTimeout(options, System::nanoTime);
         this.background = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "consensus-snapshots-" + node);
             thread.setDaemon(true);
@@ -61,10 +64,10 @@ public final class RaftHost implements Consensus, AutoCloseable {
     /**
      * Listens where it is reached.
      *
-     * @see #start(String, String, HostAndPort, HostAndPort, ConsensusOptions)
+     * @see #start(String, String, HostAndPort, HostAndPort, ConsensusOptions, PeerChecks)
      */
     public static RaftHost start(String cluster, String node, HostAndPort address, ConsensusOptions options) {
-        return start(cluster, node, address, address, options);
+        return start(cluster, node, address, address, options, PeerChecks.NONE);
     }
 
     /**
@@ -77,10 +80,15 @@ public final class RaftHost implements Consensus, AutoCloseable {
      * @throws StoreException UNAVAILABLE if it cannot listen there
      */
     public static RaftHost start(
-            String cluster, String node, HostAndPort address, HostAndPort listen, ConsensusOptions options) {
+            String cluster,
+            String node,
+            HostAndPort address,
+            HostAndPort listen,
+            ConsensusOptions options,
+            PeerChecks checks) {
         ExecutorService requests = (ExecutorService) JRaftUtils.createExecutor("consensus-requests-", RPC_THREADS);
         try {
-            Listening listening = new Listening(listen(listen, requests), requests);
+            Listening listening = new Listening(listen(listen, requests, checks), requests, checks);
             DirectResponses.install();
             RaftHost host = new RaftHost(cluster, node, address, options, listening);
             NodeManager.getInstance().addAddress(new Endpoint(address.host(), address.port()));
@@ -92,9 +100,9 @@ public final class RaftHost implements Consensus, AutoCloseable {
     }
 
     /** A node that listened there before may take a moment to end. */
-    private static RpcServer listen(HostAndPort address, ExecutorService requests) {
+    private static RpcServer listen(HostAndPort address, ExecutorService requests, PeerChecks checks) {
         for (int attempt = 1; ; attempt++) {
-            RpcServer server = newServer(address);
+            RpcServer server = newServer(address, checks);
             RaftRpcServerFactory.addRaftRequestProcessors(server, requests, requests);
             try {
                 server.init(null);
@@ -104,7 +112,8 @@ public final class RaftHost implements Consensus, AutoCloseable {
                     throw new StoreException(
                             ErrorCode.UNAVAILABLE,
                             "This node cannot listen at " + address
-                                    + ": another program uses the port, or the address does not belong to this machine ("
+                                    + ": another program uses the port, or the address does not belong to this machine"
+                                    + " ("
                                     + origin(e) + ")",
                             e);
                 }
@@ -114,8 +123,10 @@ public final class RaftHost implements Consensus, AutoCloseable {
     }
 
     /** JRaft's own factory passes on the port alone, and would listen at every address of the machine. */
-    private static RpcServer newServer(HostAndPort address) {
+    private static RpcServer newServer(HostAndPort address, PeerChecks checks) {
         var bolt = new com.alipay.remoting.rpc.RpcServer(address.host(), address.port(), true);
+        bolt.option(
+                BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new ChannelHandlers(checks.accepting(), List.of()));
         // Bolt leaves a connection open that it accepts while it stops. The leader would keep sending snapshots there,
         // and never reach the next host at this address.
         bolt.addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, connection) -> {
@@ -137,7 +148,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
     @Override
     public RaftGroup open(int replicaSetId, Path directory, List<HostAndPort> founders, StoreBudget budget) {
         ReplicaIdentity identity = new ReplicaIdentity(cluster, node, replicaSetId);
-        GroupMember member = new GroupMember(identity, address, options, background);
+        GroupMember member = new GroupMember(identity, address, options, background, timeout);
         GroupState state = new GroupState(options.snapshots().logBytes());
         GroupDirectory opened = GroupDirectory.open(directory, identity, budget, state::onHalt);
         try {
@@ -170,7 +181,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
         settings.setRaftMetaUri("log");
         settings.setSnapshotUri(directory.snapshots().toString());
         NodeImpl raft = (NodeImpl) RaftServiceFactory.createRaftNode(groupId, PeerIds.of(member.peer()));
-        if (!raft.init(settings)) {
+        if (!RaftClients.start(raft, settings, listening.checks())) {
             StoreException cause = state.failure();
             raft.shutdown();
             throw cause != null ? cause : GroupFailures.damagedLog("log and snapshot do not fit together");

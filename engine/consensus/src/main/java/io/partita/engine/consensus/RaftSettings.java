@@ -1,6 +1,7 @@
 package io.partita.engine.consensus;
 
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
@@ -40,6 +41,17 @@ final class RaftSettings {
         settings.setSharedStepDownTimer(true);
         settings.setSharedTimerPool(true);
         return settings;
+    }
+
+    /** Heartbeats keep their pace, because a follower may have a shorter timeout than its leader. */
+    static void setElectionTimeout(NodeImpl member, int millis) {
+        int before = member.getOptions().getElectionTimeoutMs();
+        if (millis != before) {
+            RaftOptions settings = member.getRaftOptions();
+            settings.setElectionHeartbeatFactor(settings.getElectionHeartbeatFactor() * millis / before);
+            settings.setMaxElectionDelayMs(millis);
+            member.resetElectionTimeoutMs(millis);
+        }
     }
 
     private static RaftOptions raft(ConsensusOptions options) {

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
@@ -127,6 +128,9 @@ final class ReplicaMachine implements StateMachine {
     @Override
     public void onLeaderStop(Status status) {
         events.onLeadership(false);
+        if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            events.onSilentLeader(PeerId.emptyPeer());
+        }
     }
 
     @Override
@@ -142,7 +146,9 @@ final class ReplicaMachine implements StateMachine {
 
     @Override
     public void onStopFollowing(LeaderChangeContext context) {
-        // Callers ask the member for its leader when they need it.
+        if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            events.onSilentLeader(context.getLeaderId());
+        }
     }
 
     @Override

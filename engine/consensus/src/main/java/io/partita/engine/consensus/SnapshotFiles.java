@@ -3,6 +3,7 @@ package io.partita.engine.consensus;
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.consensus.SnapshotManifest.FileContent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ final class SnapshotFiles {
     void save(SnapshotWriter writer, long index) throws IOException {
         Path directory = Path.of(writer.getPath());
         store.checkpoint(directory.resolve(DATA));
+        OwnerAccess.closeFiles(directory.resolve(DATA));
         Map<String, FileContent> contents = new HashMap<>();
         for (Path file : filesIn(directory.resolve(DATA))) {
             String name = DATA + "/" + file.getFileName();
@@ -76,6 +78,7 @@ final class SnapshotFiles {
             throw GroupFailures.foreign(directory, "has a snapshot of the group " + manifest.groupId());
         }
         check(directory, manifest);
+        OwnerAccess.closeFiles(directory.resolve(DATA));
         store.install(directory.resolve(DATA));
         known = Map.of();
     }

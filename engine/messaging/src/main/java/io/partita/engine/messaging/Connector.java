@@ -103,9 +103,8 @@ final class Connector {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         MutualTls tls = options.tls();
-                        if (tls != null) {
-                            channel.pipeline().addLast(tls.connecting(channel));
-                        }
+                        channel.pipeline()
+                                .addLast(tls == null ? options.secret().connecting() : tls.connecting(channel));
                         channel.pipeline().addLast(connection.decoder()).addLast(connection);
                     }
                 })

@@ -96,10 +96,17 @@ public final class MessageListener implements AutoCloseable {
         connections.add(channel);
         IncomingConnection connection = new IncomingConnection(channel, listenerState);
         MutualTls tls = listenerState.options().tls();
-        if (tls != null) {
-            channel.pipeline().addLast(tls.accepting(channel));
-        }
+        channel.pipeline()
+                .addLast(
+                        tls == null
+                                ? listenerState.options().secret().accepting(MessageListener::dismiss)
+                                : tls.accepting(channel));
         channel.pipeline().addLast(connection.decoder()).addLast(connection);
+    }
+
+    /** The connection takes no more requests, and still answers those that it has. */
+    private static void dismiss(Channel channel) {
+        channel.pipeline().fireUserEventTriggered(FrameKind.CLOSING);
     }
 
     /** The port at which this listens. */
@@ -119,7 +126,7 @@ public final class MessageListener implements AutoCloseable {
     @Override
     public void close() {
         socket.close().awaitUninterruptibly();
-        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(FrameKind.CLOSING));
+        connections.forEach(MessageListener::dismiss);
         connections
                 .newCloseFuture()
                 .awaitUninterruptibly(listenerState.options().times().drain().toMillis());

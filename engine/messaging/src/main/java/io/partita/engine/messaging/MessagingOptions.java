@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the name of the cluster; processes of other clusters are turned away
  * @param tls what both sides of a connection show and check, or null for none
+ * @param secret what they prove without TLS
  */
 public record MessagingOptions(
         String cluster,
         MessagingLimits limits,
         MessagingTimes times,
-        @Nullable MutualTls tls) {
+        @Nullable MutualTls tls,
+        ClusterSecret secret) {
     private static final int MAX_NAME_BYTES = 255;
 
     public MessagingOptions {
@@ -24,18 +26,23 @@ public record MessagingOptions(
 
     /** Default limits and times, and no TLS. */
     public static MessagingOptions of(String cluster) {
-        return new MessagingOptions(cluster, MessagingLimits.DEFAULT, MessagingTimes.DEFAULT, null);
+        return new MessagingOptions(
+                cluster, MessagingLimits.DEFAULT, MessagingTimes.DEFAULT, null, ClusterSecret.none());
     }
 
     public MessagingOptions withLimits(MessagingLimits newLimits) {
-        return new MessagingOptions(cluster, newLimits, times, tls);
+        return new MessagingOptions(cluster, newLimits, times, tls, secret);
     }
 
     public MessagingOptions withTimes(MessagingTimes newTimes) {
-        return new MessagingOptions(cluster, limits, newTimes, tls);
+        return new MessagingOptions(cluster, limits, newTimes, tls, secret);
     }
 
     public MessagingOptions withTls(MutualTls newTls) {
-        return new MessagingOptions(cluster, limits, times, newTls);
+        return new MessagingOptions(cluster, limits, times, newTls, secret);
+    }
+
+    public MessagingOptions withSecret(ClusterSecret newSecret) {
+        return new MessagingOptions(cluster, limits, times, tls, newSecret);
     }
 }

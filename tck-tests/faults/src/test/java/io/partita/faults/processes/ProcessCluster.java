@@ -5,6 +5,7 @@ import io.partita.tck.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ final class ProcessCluster implements AutoCloseable {
     private final ProxiedNetwork network;
     private final SmallDisk disk;
 
+    /** The access key of the administrator as properties of a URL, or the empty text without users. */
+    private String key = "";
+
     /** Processes that do not run yet, and encrypt nothing. */
     ProcessCluster(Path directory, int count) throws IOException {
         this(directory, count, "");
@@ -53,6 +57,46 @@ final class ProcessCluster implements AutoCloseable {
                     directory.resolve(ProxiedNetwork.host(i) + ".log"),
                     ports.get(i) + 3));
         }
+    }
+
+    /** Gives each process a copy of one directory of credentials. */
+    ProcessCluster withUsers() throws IOException {
+        Path first = directory.resolve("credentials");
+        key = TestUsers.create(first, "admin", "full-access");
+        for (int node = 0; node < size(); node++) {
+            Files.copy(first, credentials(node), StandardCopyOption.COPY_ATTRIBUTES);
+            for (String name : List.of("credentials.partita", "credentials.key")) {
+                Files.copy(first.resolve(name), credentials(node).resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+            Files.writeString(
+                    file(node),
+                    Files.readString(file(node)).replace("no-auth = true", "credentials = " + credentials(node)));
+        }
+        return this;
+    }
+
+    /** Lets the processes advertise their own addresses, which commands can reach too. The network cannot be cut then. */
+    ProcessCluster withoutProxies() throws IOException {
+        for (int node = 0; node < size(); node++) {
+            Files.writeString(file(node), Files.readString(file(node)).replaceAll("node-\\d+:", "127.0.0.1:"));
+        }
+        return this;
+    }
+
+    String key() {
+        return key;
+    }
+
+    Path credentials(int node) {
+        return directory.resolve("credentials-" + node);
+    }
+
+    Path data(int node) {
+        return directory.resolve(ProxiedNetwork.host(node)).resolve("data");
+    }
+
+    int clientPort(int node) {
+        return ports.get(node) + 2;
     }
 
     private Path file(int node) {
@@ -89,10 +133,10 @@ final class ProcessCluster implements AutoCloseable {
         return certificates == null
                 ? text
                 : text + """
-                        cluster-certificate = %s
-                        cluster-key = %s
-                        cluster-authority = %s
-                        """.formatted(certificates.certificate(), certificates.key(), certificates.authority());
+                    cluster-certificate = %s
+                    cluster-key = %s
+                    cluster-authority = %s
+                    """.formatted(certificates.certificate(), certificates.key(), certificates.authority());
     }
 
     /** Starts all, and waits until each takes requests. */
@@ -170,13 +214,14 @@ final class ProcessCluster implements AutoCloseable {
 
     /** The address for the driver of one process, with the default time limits. */
     String patientUrl(int node) {
-        return "jdbc:partita://127.0.0.1:" + (ports.get(node) + 2);
+        return "jdbc:partita://127.0.0.1:" + clientPort(node) + (key.isEmpty() ? "" : "?" + key);
     }
 
     private String address(int... order) {
         return IntStream.of(order)
                 .mapToObj(i -> "127.0.0.1:" + (ports.get(i) + 2))
-                .collect(Collectors.joining(",", "jdbc:partita://", "?consistentReads=true"));
+                .collect(Collectors.joining(
+                        ",", "jdbc:partita://", "?consistentReads=true" + (key.isEmpty() ? "" : "&" + key)));
     }
 
     /** The address for the driver of the zone of one process, which finds the others by it. */

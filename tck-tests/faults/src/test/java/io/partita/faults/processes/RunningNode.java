@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +58,7 @@ final class RunningNode {
         command.add("-XX:MetaspaceSize=256m");
         // Classes load sooner without verification. The tests of the command line still verify them.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        if (Runtime.version().feature() >= 24) {
-            command.add("--enable-native-access=ALL-UNNAMED");
-        }
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", classPath, PartitaCommand.class.getName()));
         command.addAll(List.of("node", "--config", configuration.toString()));
@@ -140,6 +139,23 @@ final class RunningNode {
                         .filter(line -> line.startsWith("partita_cluster_partitions{"))
                         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                         .sum();
+    }
+
+    /** The sum of the samples of a metric; 0 if it does not answer. */
+    double metric(String name) throws InterruptedException {
+        return Objects.requireNonNullElse(told("/metrics"), "")
+                .lines()
+                .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
+    }
+
+    long pid() {
+        return Objects.requireNonNull(process).pid();
+    }
+
+    String output() throws IOException {
+        return Files.readString(log);
     }
 
     /** Whether it says that it leads replica set 0. */

@@ -49,9 +49,14 @@ public final class ClusterCommand extends CommandGroup {
         int run(ClusterConsole console) throws IOException, InterruptedException;
     }
 
-    private int with(ClusterContactOptions contact, ConsoleOperation operation) {
+    @FunctionalInterface
+    private interface ConsoleSource {
+        ClusterConsole connect() throws IOException;
+    }
+
+    private int with(ConsoleSource source, ConsoleOperation operation) {
         PrintWriter errors = specification().commandLine().getErr();
-        try (ClusterConsole console = contact.contact().connect()) {
+        try (ClusterConsole console = source.connect()) {
             return operation.run(console);
         } catch (StoreException | IdentityException | IOException failure) {
             errors.println(ControlCharacters.escapedLines("partita: " + failure.getMessage()));
@@ -71,8 +76,8 @@ public final class ClusterCommand extends CommandGroup {
             name = "status",
             mixinStandardHelpOptions = true,
             description = "Shows the nodes, the replica sets with their leaders, running tasks and warnings.")
-    int status(@Mixin ClusterContactOptions contact, @Mixin OutputOptions output) {
-        return with(contact, console -> {
+    int status(@Mixin ClusterAccessOptions access, @Mixin OutputOptions output) {
+        return with(access::connect, console -> {
             ClusterReport report = report(console);
             output.print(report.document(), report.lines());
             return ExitCode.OK;
@@ -90,9 +95,9 @@ public final class ClusterCommand extends CommandGroup {
                             description = "Show only this table. Default: all tables.")
                     @Nullable
                     String table,
-            @Mixin ClusterContactOptions contact,
+            @Mixin ClusterAccessOptions access,
             @Mixin OutputOptions output) {
-        return with(contact, console -> {
+        return with(access::connect, console -> {
             ClusterReport report = report(console);
             if (table != null && report.knowledge().catalog().table(table) == null) {
                 throw new IOException("there is no table " + table);
@@ -116,8 +121,8 @@ public final class ClusterCommand extends CommandGroup {
                             names = "--end",
                             description = "End the draining of a node that you did not stop: it can lead again.")
                     boolean end,
-            @Mixin ClusterContactOptions contact) {
-        return with(contact, console -> {
+            @Mixin ClusterAccessOptions access) {
+        return with(access::connect, console -> {
             console.drain(node, !end);
             if (end) {
                 say("Node " + node + " can lead replica sets again.");
@@ -157,8 +162,8 @@ public final class ClusterCommand extends CommandGroup {
             })
     int decommission(
             @Parameters(paramLabel = "NODE", description = "The name of the node.") String node,
-            @Mixin ClusterContactOptions contact) {
-        return with(contact, console -> {
+            @Mixin ClusterAccessOptions access) {
+        return with(access::connect, console -> {
             console.decommission(node);
             say("Other nodes take over the replicas of node " + node + ". This continues if you stop this command.");
             String said = "";
@@ -189,11 +194,12 @@ public final class ClusterCommand extends CommandGroup {
                 "From then on, partita user and partita policy change them for all nodes."
             })
     int keepUsers(@Mixin CredentialsOptions credentials, @Mixin ClusterContactOptions contact) {
-        return with(contact, console -> {
+        return with(() -> contact.contact().connect(credentials.file().key()), console -> {
             say(
                     credentials.in(console).takeOver(contact.contact())
                             ? "The cluster keeps these users and policies now. Change them from any node."
-                            : "The cluster keeps its users and policies already. Commands on this directory change those from now on. If it had others, they are in its file credentials.former.");
+                            : "The cluster keeps its users and policies already. Commands on this directory change"
+                                    + " those from now on. If it had others, they are in its file credentials.former.");
             return ExitCode.OK;
         });
     }

@@ -2,9 +2,11 @@ package io.partita.shell.options;
 
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.operations.ClusterConsole;
+import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.MutualTls;
 import io.partita.engine.messaging.certificate.ClusterCertificates;
+import io.partita.engine.server.identity.KeySource;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -75,10 +77,15 @@ public record ClusterContact(
     /**
      * Returns a console, which the caller closes.
      *
+     * @param key of the credentials, or null if the command has none
      * @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
-    public ClusterConsole connect() throws IOException {
+    public ClusterConsole connect(@Nullable KeySource key) throws IOException {
         CONNECTIONS.setLevel(Level.OFF);
         MessagingOptions options = MessagingOptions.of(cluster);
+        if (key != null) {
+            byte[] secret = key.clusterSecret();
+            options = options.withSecret(ClusterSecret.of(() -> secret));
+        }
         return ClusterConsole.of(
                 nodes, certificates == null ? options : options.withTls(load(certificates)), System::nanoTime);
     }

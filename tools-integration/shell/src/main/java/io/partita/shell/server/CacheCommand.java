@@ -11,7 +11,6 @@ import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.server.ServerOptions;
 import io.partita.shell.options.AddressOption;
 import io.partita.shell.options.BytesOption;
-import io.partita.shell.options.ClusterCertificateOptions;
 import io.partita.shell.options.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +52,8 @@ public final class CacheCommand extends ServingCommand {
             names = "--upstream",
             required = true,
             paramLabel = "URL",
-            description =
-                    "The store behind the cache: http://HOST:PORT, dynamodb://REGION, or a JDBC URL with its properties.")
+            description = "The store behind the cache: http://HOST:PORT, dynamodb://REGION, or a JDBC URL with its"
+                    + " properties.")
     private String upstream = "";
 
     @Option(
@@ -90,7 +89,8 @@ public final class CacheCommand extends ServingCommand {
             paramLabel = "N",
             defaultValue = "100000",
             description =
-                    "The requests a second that this node takes; each item of a batch is one. 0 takes all. Default: ${DEFAULT-VALUE}")
+                    "The requests a second that this node takes; each item of a batch is one. 0 takes all. Default:"
+                            + " ${DEFAULT-VALUE}")
     private long maxRate;
 
     @Option(
@@ -122,7 +122,7 @@ public final class CacheCommand extends ServingCommand {
     private List<HostAndPort> join = List.of();
 
     @Mixin
-    private ClusterCertificateOptions certificates = new ClusterCertificateOptions();
+    private PeerTlsOptions certificates = new PeerTlsOptions();
 
     @Option(
             names = "--config",
@@ -145,8 +145,8 @@ public final class CacheCommand extends ServingCommand {
             throw wrongUsage("--item-ttl and --query-ttl must be from 0s to 1d");
         } else if (maxRate < 0) {
             throw wrongUsage("--max-rate must be a number of requests, or 0 for no limit");
-        } else if (certificates.areIncomplete()) {
-            throw wrongUsage("give all three of --cluster-certificate, --cluster-key and --cluster-authority, or none");
+        } else if (certificates.fault(listen) != null) {
+            throw wrongUsage(String.valueOf(certificates.fault(listen)));
         } else if (listen == null && (!join.isEmpty() || advertised != null || certificates.certificates() != null)) {
             throw wrongUsage("a node of a group needs --listen, where the other nodes reach it");
         } else if (listen != null

@@ -75,7 +75,8 @@ public final class GatewayCommand implements Callable<Integer> {
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1",
             description =
-                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; others need TLS.")
+                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; others need"
+                            + " TLS.")
     private InetAddress host;
 
     @Mixin
@@ -89,9 +90,9 @@ public final class GatewayCommand implements Callable<Integer> {
     @Option(
             names = {"-P", "--property"},
             paramLabel = "NAME=VALUE",
-            description =
-                    "A property of all sessions, such as scanLimitUnits=50000 or readOnly=true. With dynamodb://, maxReadUnits is "
-                            + BILLED_UNITS_PER_STATEMENT + " by default.")
+            description = "A property of all sessions, such as scanLimitUnits=50000 or readOnly=true. With dynamodb://,"
+                    + " maxReadUnits is "
+                    + BILLED_UNITS_PER_STATEMENT + " by default.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin
@@ -141,13 +142,12 @@ public final class GatewayCommand implements Callable<Integer> {
     }
 
     private void check() {
-        if (certificates.areHalf()) {
-            throw wrongUsage("give both --tls-cert and --tls-key, or neither");
-        } else if (!host.isLoopbackAddress() && withoutAuthentication) {
+        if (!host.isLoopbackAddress() && withoutAuthentication) {
             throw wrongUsage(
-                    "--no-auth admits every client: use it only with a --host that other machines cannot reach, such as 127.0.0.1");
-        } else if (!host.isLoopbackAddress() && !certificates.areGiven()) {
-            throw wrongUsage("clients send the gateway their secrets, so this --host needs --tls-cert and --tls-key");
+                    "--no-auth admits every client: use it only with a --host that other machines cannot reach, such"
+                            + " as 127.0.0.1");
+        } else if (certificates.fault(host) != null) {
+            throw wrongUsage(String.valueOf(certificates.fault(host)));
         } else if (port < 0 || port > 65_535) {
             throw wrongUsage("--port must be from 0 to 65535");
         } else if (sessions.fault() != null) {

@@ -1,5 +1,7 @@
 package io.partita.shell.server;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.metrics.NodeMetrics;
@@ -10,6 +12,7 @@ import io.partita.engine.cluster.node.NodeOptions.Part;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.consensus.LeaseReads;
+import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;
@@ -18,13 +21,14 @@ import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.server.identity.CredentialsFile;
+import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.protocol.RouterAddress;
 import io.partita.shell.options.AddressOption;
 import io.partita.shell.options.BytesOption;
-import io.partita.shell.options.ClusterCertificateOptions;
 import io.partita.shell.options.ClusterContact;
 import io.partita.shell.options.RoleOption;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -237,14 +241,25 @@ public final class NodeCommand extends EngineCommand {
             converter = DurationConverter.class,
             defaultValue = "PT1M",
             description =
-                    "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata set. Default: ${DEFAULT-VALUE}")
+                    "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata"
+                            + " set. Default: ${DEFAULT-VALUE}")
     private Duration credentialsLease = Duration.ZERO;
+
+    @Option(
+            names = "--election-timeout",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            defaultValue = "PT1S",
+            description =
+                    "How long a leader may be silent before its followers elect another. It grows by itself on slow"
+                            + " machines. Use the same value at all nodes. Default: ${DEFAULT-VALUE}")
+    private Duration electionTimeout = Duration.ZERO;
 
     private volatile @Nullable NodeUsers nodeUsers;
     private volatile @Nullable NodeProcess process;
 
     @Mixin
-    private ClusterCertificateOptions certificates = new ClusterCertificateOptions();
+    private PeerTlsOptions certificates = new PeerTlsOptions();
 
     @Option(
             names = "--config",
@@ -261,8 +276,8 @@ public final class NodeCommand extends EngineCommand {
         HostAndPort reached = identity().address();
         if (partitions < 1 || partitions > MOST_PARTITIONS) {
             throw wrongUsage("--partitions must be from 1 to " + MOST_PARTITIONS);
-        } else if (certificates.areIncomplete()) {
-            throw wrongUsage("give all three of --cluster-certificate, --cluster-key and --cluster-authority, or none");
+        } else if (certificates.fault(listen) != null) {
+            throw wrongUsage(String.valueOf(certificates.fault(listen)));
         } else if (join.stream().distinct().count() < join.size()) {
             throw wrongUsage("--join names a node twice");
         } else if (join.size() == 2 && join.contains(reached)) {
@@ -275,6 +290,8 @@ public final class NodeCommand extends EngineCommand {
             throw wrongUsage("--split-load must be a number of write units, or 0 for never");
         } else if (credentialsLease.toSeconds() < 5 || credentialsLease.compareTo(Duration.ofDays(1)) > 0) {
             throw wrongUsage("--credentials-lease must be from PT5S to PT24H");
+        } else if (electionTimeout.toMillis() < 500 || electionTimeout.compareTo(Duration.ofMinutes(1)) > 0) {
+            throw wrongUsage("--election-timeout must be from PT0.5S to PT1M");
         } else if (moveRate < 1) {
             throw wrongUsage("--move-rate must be at least 1 MB a second");
         } else if (scrubEvery.compareTo(LEAST_SCRUB) < 0) {
@@ -312,12 +329,15 @@ public final class NodeCommand extends EngineCommand {
     }
 
     @Override
-    BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
-        Network network =
-                new Network(MessagingOptions.of(cluster), listen, certificates.certificates(), (long) moveRate << 20);
+    BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) throws IOException {
+        Network network = new Network(
+                MessagingOptions.of(cluster).withSecret(secret()),
+                listen,
+                certificates.certificates(),
+                (long) moveRate << 20);
         LeaseReads leases = leaseReads ? new LeaseReads(clockDrift) : null;
         NodeOptions options = NodeOptions.of(cluster)
-                .withConsensus(ConsensusOptions.DEFAULT.withLeaseReads(leases))
+                .withConsensus(ConsensusOptions.DEFAULT.withLeaseReads(leases).withElectionTimeout(electionTimeout))
                 .withNetwork(network)
                 .withPart(new Part(roles, replaceAfter, splits(), scrubEvery, clients()))
                 .withPartitionsPerTable(partitions)
@@ -329,6 +349,20 @@ public final class NodeCommand extends EngineCommand {
         new NodeMetrics(started, metrics()).register();
         started.refusal().onEnd(() -> stopBecause(started.refusal().get()));
         return started.store();
+    }
+
+    /** The node asks for it after it has accepted its directory, so no key is written into a foreign one. */
+    private ClusterSecret secret() throws IOException {
+        CredentialsFile folder = credentials();
+        return folder == null
+                ? ClusterSecret.none()
+                : ClusterSecret.of(() -> {
+                    try {
+                        return folder.createKey().clusterSecret();
+                    } catch (IOException | IdentityException failure) {
+                        throw new StoreException(ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure);
+                    }
+                });
     }
 
     private SplitPolicy splits() {
@@ -363,7 +397,7 @@ public final class NodeCommand extends EngineCommand {
     String obstacle() {
         NodeProcess started = process;
         String obstacle = started == null ? "the node is starting" : started.obstacle();
-        return obstacle == null ? doubtOfUsers() : obstacle;
+        return obstacle != null || nodeUsers == null ? obstacle : nodeUsers.obstacle();
     }
 
     @Override

@@ -24,6 +24,9 @@ final class NodeUsers implements Runnable {
     private static final String CUT_OFF =
             "it cannot reach the metadata set, so its users and policies may be out of date";
 
+    /** A node that joins a new cluster gives its founders this many rounds to store the users. */
+    private static final int ROUNDS_BEFORE_WARNING = 10;
+
     private final NodeProcess node;
     private final CredentialsFile folder;
     private final LiveIdentities identities;
@@ -36,7 +39,8 @@ final class NodeUsers implements Runnable {
 
     private volatile long trustedUntil = System.nanoTime();
     private volatile boolean lacksKey;
-    private long versionInForce;
+    private volatile long versionInForce;
+    private long roundsOnFiles;
 
     NodeUsers(
             NodeProcess node,
@@ -67,17 +71,48 @@ final class NodeUsers implements Runnable {
         return needsLease() && System.nanoTime() - trustedUntil >= 0 ? CUT_OFF : null;
     }
 
+    /** Why the node is not ready for its users' sake, or null. */
+    @Nullable
+    String obstacle() {
+        return doubt() == null && node.credentials().isFounder() && versionInForce == 0
+                ? "the cluster is taking over the users"
+                : doubt();
+    }
+
     @Override
     public void run() {
         try {
             // Files stay valid for the moment in which a running cluster takes them over.
-            boolean filesCount = node.isReady() && !needsLease();
+            boolean filesCount = (node.isReady() || node.credentials().isFounder()) && !needsLease();
             adopt(filesCount ? System.nanoTime() + lease.toNanos() : trustedUntil);
+            if (!node.credentials().known().exist() && node.isReady()) {
+                withoutClusterUsers();
+            }
             if (needsLease()) {
                 renew();
             }
         } catch (StoreException unconfirmed) {
             LOG.log(Level.DEBUG, "The lease of the credentials was not renewed", unconfirmed);
+        }
+    }
+
+    private void withoutClusterUsers() {
+        if (node.credentials().isFounder()) {
+            try {
+                node.credentials().storeFirst(folder.seal(folder.read()));
+            } catch (IOException | IdentityException failure) {
+                LOG.log(
+                        Level.ERROR,
+                        "The cluster cannot take its first users from this node: {0}",
+                        failure.getMessage());
+            }
+        } else if (++roundsOnFiles == ROUNDS_BEFORE_WARNING) {
+            LOG.log(
+                    Level.WARNING,
+                    "This node reads its users from its own files, and the cluster admits any node. Once all nodes run"
+                            + " this release, run: partita cluster keep-users --credentials {0} --at {1}",
+                    folder.path().getParent(),
+                    contact.nodes().get(0));
         }
     }
 
@@ -102,8 +137,8 @@ final class NodeUsers implements Runnable {
                 throw otherKey;
             }
             lacksKey = false;
-            versionInForce = known.version();
             copy(known);
+            versionInForce = known.version();
         }
         if (until - trustedUntil > 0) {
             trustedUntil = until;
@@ -124,7 +159,8 @@ final class NodeUsers implements Runnable {
         } catch (IOException | IdentityException failure) {
             LOG.log(
                     Level.WARNING,
-                    "The cluster keeps the users, and {0} cannot follow: {1}. Run partita cluster keep-users on that directory before you change users through it",
+                    "The cluster keeps the users, and {0} cannot follow: {1}. Run partita cluster keep-users on that"
+                            + " directory before you change users through it",
                     folder.path(),
                     failure.getMessage());
         }

@@ -68,7 +68,8 @@ abstract class ServingCommand implements Callable<Integer> {
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1",
             description =
-                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; 0.0.0.0 admits all.")
+                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; 0.0.0.0 admits"
+                            + " all.")
     private InetAddress host;
 
     @Mixin
@@ -153,8 +154,8 @@ abstract class ServingCommand implements Callable<Integer> {
             throw wrongUsage(
                     "--no-auth admits every client: use it only with a --host that other machines cannot reach,"
                             + " such as 127.0.0.1");
-        } else if (certificates.areHalf()) {
-            throw wrongUsage("give both --tls-cert and --tls-key, or neither");
+        } else if (certificates.fault(host) != null) {
+            throw wrongUsage(String.valueOf(certificates.fault(host)));
         }
         try {
             users.originsOr(AllowedOrigins.LOCAL);
@@ -260,13 +261,6 @@ abstract class ServingCommand implements Callable<Integer> {
         server = started;
         greet(output, started.address(), firstUser);
         beside.forEach(output::println);
-        if (!host.isLoopbackAddress() && !certificates.areGiven()) {
-            LOG.log(
-                    Level.WARNING,
-                    "Requests to {0} are not encrypted: others on the network can read them. Give --tls-cert and"
-                            + " --tls-key",
-                    host.getHostAddress());
-        }
         if (management != null) {
             output.println("Management: http://127.0.0.1:"
                     + management.address().getPort() + " has /health, /ready and /metrics.");
@@ -323,6 +317,11 @@ abstract class ServingCommand implements Callable<Integer> {
             counting.answered(exchange);
             log.answered(exchange);
         };
+    }
+
+    /** The users of this process, or null if it admits all clients. */
+    final @Nullable CredentialsFile credentials() throws IOException {
+        return users.isWithoutAuthentication() ? null : users.file(data());
     }
 
     /** What keeps the users current if it runs every second. */

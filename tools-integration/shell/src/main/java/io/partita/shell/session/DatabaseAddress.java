@@ -93,11 +93,10 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
         return values;
     }
 
-    /** Without its properties, among which may be a password. */
+    /** Without its properties and a user before the host, which may hold a password. */
     @Override
     public String toString() {
-        int question = url.indexOf('?');
-        return question < 0 ? url : url.substring(0, question);
+        return url.replaceFirst("(?s)^([^?]*?//)[^?]*@", "$1…@").replaceFirst("(?s)\\?.*", "");
     }
 
     /** The settings of a connection to it, from the URL and the properties. */

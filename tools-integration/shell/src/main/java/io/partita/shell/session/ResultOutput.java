@@ -1,8 +1,8 @@
 package io.partita.shell.session;
 
+import io.partita.engine.api.file.OwnerAccess;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class ResultOutput {
 
     /** Replaces a file by the results that follow. If it cannot be opened, they go where they went. */
     void sendTo(Path path) throws IOException {
-        PrintWriter opened = new PrintWriter(Files.newBufferedWriter(path));
+        PrintWriter opened = new PrintWriter(OwnerAccess.newWriter(path));
         closeFile();
         file = opened;
         settings.setWritingFile(true);

@@ -138,7 +138,7 @@ final class Delivery {
                                     "timestamp", attempts.clock().instant().toString());
                         },
                         batch.changes());
-        try (FileChannel file = FileChannel.open(policy.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (FileChannel file = OwnerAccess.open(policy.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             OwnerAccess.closeFile(policy.file());
             for (ByteBuffer rest = ByteBuffer.wrap(line); rest.hasRemaining(); ) {
                 file.write(rest);

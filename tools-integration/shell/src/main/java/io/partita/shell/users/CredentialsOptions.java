@@ -64,7 +64,7 @@ public final class CredentialsOptions {
         if (!Files.exists(file().cluster())) {
             return file().read();
         }
-        try (ClusterConsole console = ClusterContact.read(file().cluster()).connect()) {
+        try (ClusterConsole console = ClusterContact.read(file().cluster()).connect(file().key())) {
             return in(console).read();
         }
     }
@@ -73,7 +73,7 @@ public final class CredentialsOptions {
     Identities change(UnaryOperator<Identities> change) throws IOException {
         CredentialsFile file = file();
         if (Files.exists(file.cluster())) {
-            try (ClusterConsole console = ClusterContact.read(file.cluster()).connect()) {
+            try (ClusterConsole console = ClusterContact.read(file.cluster()).connect(file.key())) {
                 return in(console).change(change);
             }
         } else if (file.exists()) {

@@ -3,6 +3,7 @@ package io.partita.engine.accelerator.group;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.consensus.ConsensusOptions;
+import io.partita.engine.consensus.PeerChecks;
 import io.partita.engine.consensus.RaftHost;
 import io.partita.engine.storage.StoreBudget;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ final class Election implements AutoCloseable {
                 "port-" + options.address().port(),
                 shifted(options.address(), 1),
                 shifted(options.listen(), 1),
-                ConsensusOptions.DEFAULT);
+                ConsensusOptions.DEFAULT,
+                PeerChecks.NONE);
         try {
             this.group = host.open(
                     0,

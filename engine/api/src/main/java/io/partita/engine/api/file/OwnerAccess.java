@@ -1,10 +1,17 @@
 package io.partita.engine.api.file;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.Writer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -43,6 +50,20 @@ public final class OwnerAccess {
         } catch (IOException notOurs) {
             LOG.log(Level.DEBUG, "the permissions of {0} stay as they are: {1}", path, notOurs);
         }
+    }
+
+    /** Opens a file. One that this creates is closed to other accounts from its first moment. */
+    public static FileChannel open(Path file, OpenOption... options) throws IOException {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? FileChannel.open(file, Set.of(options), PosixFilePermissions.asFileAttribute(FILE))
+                : FileChannel.open(file, options);
+    }
+
+    /** Replaces the content of a file, or creates it as {@link #open} does, and writes UTF-8. */
+    public static Writer newWriter(Path file) throws IOException {
+        FileChannel channel =
+                open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        return new BufferedWriter(Channels.newWriter(channel, StandardCharsets.UTF_8));
     }
 
     /** Closes a file to other accounts. */

@@ -92,8 +92,8 @@ public final class DirectoryObjects implements ObjectStore {
             return;
         }
         create(parent);
-        if (folder.equals(root) && !Files.exists(root)) {
-            OwnerAccess.create(root);
+        if (folder.startsWith(root) && !Files.exists(folder)) {
+            OwnerAccess.create(folder);
         } else {
             Files.createDirectories(folder);
         }
@@ -101,7 +101,7 @@ public final class DirectoryObjects implements ObjectStore {
     }
 
     private static void write(Path file, byte[] bytes) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = OwnerAccess.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(channel).write(bytes);
             channel.force(true);
         }

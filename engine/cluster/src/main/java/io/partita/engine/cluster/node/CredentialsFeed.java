@@ -1,22 +1,39 @@
 package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.util.function.Consumer;
 
 /** Gives the credentials of a cluster to the server in front of a node. Safe for any number of threads. */
 public final class CredentialsFeed {
     private final ClusterView view;
+    private final Admission admission;
     private volatile Consumer<SealedCredentials> check = proposed -> {};
     private volatile Runnable adoption = () -> {};
 
-    CredentialsFeed(ClusterView view) {
+    CredentialsFeed(ClusterView view, Admission admission) {
+        this.admission = admission;
         this.view = view;
     }
 
     /** The latest that this node has heard of. */
     public SealedCredentials known() {
         return view.state().credentials();
+    }
+
+    /** Whether this node has founded a cluster with users, which takes its first credentials from any founder. */
+    public boolean isFounder() {
+        return admission.isFounder();
+    }
+
+    /**
+     * Gives the cluster its first credentials.
+     *
+     * @throws StoreException RESOURCE_IN_USE if it has some
+     */
+    public void storeFirst(byte[] sealed) {
+        view.change(new MetadataCommand.StoreCredentials(SealedCredentials.NONE.next(sealed)));
     }
 
     /**
@@ -41,6 +58,7 @@ public final class CredentialsFeed {
 
     void answer(SealedCredentials proposed) {
         if (proposed.exist()) {
+            admission.checkHasUsers();
             check.accept(proposed);
         } else {
             adoption.run();

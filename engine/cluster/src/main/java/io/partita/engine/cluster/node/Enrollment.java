@@ -30,6 +30,7 @@ final class Enrollment {
     private final List<HostAndPort> founders;
     private final NodeRegistration registration;
     private final ClusterView view;
+    private final Admission admission;
     private final Randomness random;
     private final Consumer<StoreException> onRefused;
     private final long incarnation;
@@ -44,12 +45,14 @@ final class Enrollment {
             List<HostAndPort> founders,
             NodeOptions options,
             ClusterView view,
+            Admission admission,
             Randomness random,
             Consumer<StoreException> onRefused) {
         this.identity = identity;
         this.directory = directory;
         this.founders = founders;
         this.view = view;
+        this.admission = admission;
         this.random = random;
         this.onRefused = onRefused;
         this.registration = new NodeRegistration(
@@ -73,10 +76,10 @@ final class Enrollment {
      * @throws StoreException if it is to be tried again
      */
     boolean step() {
-        ClusterState state = view.state();
+        ClusterState state = admitted(view.state());
         if (!isRegistered(state)) {
             // Nothing is decided by a state from before this process was started.
-            register(view.refreshedState());
+            register(admitted(view.refreshedState()));
             return false;
         }
         ClusterNode node = node(state);
@@ -93,6 +96,16 @@ final class Enrollment {
             writeDownFounders(state);
         }
         return true;
+    }
+
+    private ClusterState admitted(ClusterState state) {
+        try {
+            admission.follow(state);
+            return state;
+        } catch (StoreException refusal) {
+            onRefused.accept(refusal);
+            throw refusal;
+        }
     }
 
     private @Nullable ClusterNode node(ClusterState state) {

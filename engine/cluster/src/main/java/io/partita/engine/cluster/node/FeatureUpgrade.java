@@ -60,6 +60,11 @@ final class FeatureUpgrade {
         int level = await(node, ask(node));
         if (level < FeatureLevel.OLDEST_PEER) {
             throw tooOld(node, level);
+        } else if (level < view.state().featureLevel()) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_IN_USE,
+                    "Node " + node.id() + " supports feature level " + level + ", and the cluster has reached "
+                            + view.state().featureLevel() + ". Start it with the release of the other nodes");
         }
     }
 
@@ -131,7 +136,9 @@ final class FeatureUpgrade {
                 ErrorCode.RESOURCE_IN_USE,
                 String.format(
                         Locale.ROOT,
-                        "Node %s runs a release before %s (feature level %d), and another node runs a release after %2$s. Upgrade all nodes to %2$s first, or stop all nodes and start them with the new release",
+                        "Node %s runs a release before %s (feature level %d), and another node runs a release after"
+                            + " %2$s. Upgrade all nodes to %2$s first, or stop all nodes and start them with the new"
+                            + " release",
                         node.id(),
                         OldestPeer.RELEASE,
                         level));

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * <pre>
  * NODE      whose it is, and what tells it from all other directories
  * CLUSTER   the id of the cluster that the process has become a node of
+ * USERS     whether the node admits only peers that have the key of the users: see {@link Admission}
  * STARTS    how often a process has been started here
  * sets/     what its replicas keep
  * </pre>
@@ -28,6 +29,7 @@ final class NodeDirectory {
     private static final Set<String> BEGINNINGS = Set.of("credentials", IDENTITY + ".new");
 
     private static final String CLUSTER = "CLUSTER";
+    private static final String USERS = "USERS";
     private static final String STARTS = "STARTS";
     private static final String ID = "directory ";
 
@@ -129,6 +131,21 @@ final class NodeDirectory {
     void rememberCluster(ClusterIdentity cluster) {
         if (disk.read(path.resolve(CLUSTER)) == null) {
             disk.write(path.resolve(CLUSTER), cluster.id() + "\n");
+        }
+    }
+
+    boolean hasJoined() {
+        return disk.read(path.resolve(CLUSTER)) != null;
+    }
+
+    /** What {@link Admission} has noted, or the empty text. */
+    String users() {
+        return Objects.requireNonNullElse(disk.read(path.resolve(USERS)), "").strip();
+    }
+
+    void noteUsers(String word) {
+        if (!word.equals(users())) {
+            disk.write(path.resolve(USERS), word + "\n");
         }
     }
 

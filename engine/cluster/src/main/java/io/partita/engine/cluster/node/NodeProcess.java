@@ -102,6 +102,7 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterView view;
     private final FeatureUpgrade upgrade;
     private final UsageWatch usage;
+    private final Admission admission;
     private final CredentialsFeed credentials;
     private final CatalogChanges changes;
     private final BackedUpStore store;
@@ -137,8 +138,9 @@ public final class NodeProcess implements AutoCloseable {
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
         this.upgrade = new FeatureUpgrade(view, client, directory, hosted, refusal::complete);
-        this.credentials = new CredentialsFeed(view);
-        CatalogSource served = new ServedCatalog(view, scheduler);
+        this.admission = new Admission(options.messaging().secret(), directory, view);
+        this.credentials = new CredentialsFeed(view, admission);
+        CatalogSource served = new ServedCatalog(view, admission, scheduler);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), served, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(served);
@@ -189,7 +191,15 @@ public final class NodeProcess implements AutoCloseable {
                         nanoTime),
                 failure -> scheduler.report("cluster maintenance", failure));
         begin(
-                new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
+                new Enrollment(
+                        identity,
+                        directory,
+                        founders,
+                        options,
+                        view,
+                        admission,
+                        environment.random(),
+                        refusal::complete),
                 keeper);
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
         Coordinator coordinator =
@@ -314,6 +324,9 @@ public final class NodeProcess implements AutoCloseable {
     private void openMetadata(NodeDirectory directory, ReplicaKeeper keeper, List<HostAndPort> founders) {
         boolean known = directory.hasSet(ClusterState.METADATA_SET_ID);
         if (known || (founders.contains(identity.address()) && !isFounded(founders))) {
+            if (!directory.hasJoined()) {
+                admission.found();
+            }
             keeper.open(
                     ClusterState.METADATA_SET_ID,
                     founders.stream().map(NodeIdentity::peer).toList());

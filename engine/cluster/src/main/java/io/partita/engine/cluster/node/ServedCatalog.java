@@ -14,7 +14,7 @@ import java.time.Duration;
  * The catalog for the work of clients. It knows no table until the cluster has reached {@link FeatureLevel#OLDEST_PEER}. So every request
  * asks for a fresh catalog, which waits some seconds for that level and then fails with UNAVAILABLE.
  */
-record ServedCatalog(ClusterView view, Waiting waiting) implements CatalogSource {
+record ServedCatalog(ClusterView view, Admission admission, Waiting waiting) implements CatalogSource {
     static final String OBSTACLE = "the cluster has the data of a release before " + OldestPeer.RELEASE
             + ", and upgrades it when all its nodes have started";
 
@@ -23,15 +23,17 @@ record ServedCatalog(ClusterView view, Waiting waiting) implements CatalogSource
 
     @Override
     public Catalog catalog() {
-        return view.hasPeerLevel() ? view.catalog() : Catalog.EMPTY;
+        return admission.serves() ? view.catalog() : Catalog.EMPTY;
     }
 
     @Override
     public Catalog refreshed() {
         for (int attempt = 1; ; attempt++) {
             Catalog refreshed = view.refreshed();
-            if (view.hasPeerLevel()) {
+            if (admission.serves()) {
                 return refreshed;
+            } else if (view.hasPeerLevel()) {
+                admission.checkHasUsers();
             } else if (attempt == ATTEMPTS) {
                 throw new StoreException(ErrorCode.UNAVAILABLE, "The node serves no clients yet: " + OBSTACLE);
             }

@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.node;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.netty.channel.ChannelFuture;
 import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
@@ -12,9 +13,13 @@ import io.partita.engine.cluster.environment.Randomness;
 import io.partita.engine.cluster.environment.SocketNetwork;
 import io.partita.engine.cluster.environment.ThreadScheduler;
 import io.partita.engine.consensus.Consensus;
+import io.partita.engine.consensus.PeerChecks;
 import io.partita.engine.consensus.RaftHost;
+import io.partita.engine.messaging.ClusterSecret;
+import io.partita.engine.messaging.MessagingOptions;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Puts together the environment of a node on a real machine: sockets, JRaft, threads and files. */
 final class SystemEnvironment {
@@ -34,7 +39,8 @@ final class SystemEnvironment {
                 identity.name(),
                 NodeIdentity.peer(identity.address()),
                 NodeIdentity.peer(listen),
-                options.consensus()));
+                options.consensus(),
+                checks(options.messaging())));
         NodeNetwork network = opened.add(new SocketNetwork(listen, options.messaging()));
         return new NodeEnvironment(
                 network,
@@ -44,6 +50,17 @@ final class SystemEnvironment {
                 disk,
                 random,
                 SystemEnvironment::processorLoad);
+    }
+
+    private static PeerChecks checks(MessagingOptions options) {
+        ClusterSecret secret = options.secret();
+        return options.tls() != null
+                ? PeerChecks.NONE
+                : new PeerChecks(
+                        () -> List.of(secret.accepting(channel -> {
+                            ChannelFuture unused = channel.close();
+                        })),
+                        () -> List.of(secret.connecting()));
     }
 
     private static double processorLoad() {

@@ -12,6 +12,7 @@ import io.partita.engine.cluster.replicaset.HostedReplicaSets;
 import io.partita.engine.cluster.replicaset.RemoteReplicaSet;
 import io.partita.engine.cluster.replicaset.ReplicaLocation;
 import io.partita.engine.cluster.replicaset.Waiting;
+import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.SocketMessenger;
 import io.partita.engine.partitions.command.MetadataCommand;
@@ -47,11 +48,13 @@ public final class ClusterConsole implements AutoCloseable {
     private final ClusterClient client;
     private final ReplicaSet metadata;
     private final LongSupplier nanoTime;
+    private final ClusterSecret secret;
     private ClusterKnowledge known = ClusterKnowledge.NOTHING;
 
     private ClusterConsole(List<HostAndPort> contacts, MessagingOptions options, LongSupplier nanoTime) {
         this.contacts = List.copyOf(contacts);
         this.nanoTime = nanoTime;
+        this.secret = options.secret();
         this.messenger = SocketMessenger.start(options, nanoTime);
         this.client = new ClusterClient(messenger, "", PATIENCE);
         // Somebody who takes no requests has no address; this one is nobody's.
@@ -108,17 +111,28 @@ public final class ClusterConsole implements AutoCloseable {
         long begun = nanoTime.getAsLong();
         while (true) {
             try {
-                return lookOnce();
+                ClusterKnowledge knowledge = lookOnce();
+                boolean unused = followsDemand();
+                return knowledge;
             } catch (StoreException failure) {
                 // A cluster that is known may be changing its leader, for instance after a drain.
                 boolean mayPass = failure.code() == ErrorCode.UNAVAILABLE
                         && !known.state().nodes().isEmpty();
-                if (!mayPass || nanoTime.getAsLong() - begun > ELECTION.toNanos()) {
+                if (!(followsDemand() || mayPass) || nanoTime.getAsLong() - begun > ELECTION.toNanos()) {
                     throw failure;
                 }
             }
             Waiting.THREAD.pause(PAUSE);
         }
+    }
+
+    /** Once a node has demanded the secret, all nodes get its proof. Returns whether that begins now. */
+    private boolean followsDemand() {
+        boolean begins = secret.exists() && secret.wasDemanded() && !secret.isRequired();
+        if (begins) {
+            secret.require();
+        }
+        return begins;
     }
 
     private ClusterKnowledge lookOnce() {

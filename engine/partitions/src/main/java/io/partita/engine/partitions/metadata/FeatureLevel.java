@@ -14,7 +14,10 @@ public final class FeatureLevel {
     public static final int OLDEST_PEER = OldestPeer.FEATURE_LEVEL;
 
     /** The highest level that this program supports. */
-    public static final int CURRENT = 6;
+    public static final int CURRENT = 7;
+
+    /** From this level on, every node can prove the secret of a cluster with users. */
+    public static final int PROVED_SECRET = 7;
 
     private FeatureLevel() {}
 }

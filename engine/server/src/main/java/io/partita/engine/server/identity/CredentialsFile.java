@@ -170,6 +170,19 @@ public final class CredentialsFile {
         }
     }
 
+    /** Where the key is. */
+    public KeySource key() {
+        return key;
+    }
+
+    /** The same for a node that starts, and creates the key if it has no users yet. */
+    public KeySource createKey() throws IOException {
+        if (!exists()) {
+            EncryptionKey unused = whileLocked(() -> key.loadOrCreate(random));
+        }
+        return key;
+    }
+
     public byte[] seal(Identities identities) throws IOException {
         return SealedBytes.seal(IdentitiesJson.write(identities), key.load(), random);
     }

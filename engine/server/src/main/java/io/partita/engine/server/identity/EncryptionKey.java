@@ -45,9 +45,9 @@ public final class EncryptionKey {
         } catch (IllegalArgumentException notBase64) {
             // Said below, without the text.
         }
-        throw new IdentityException(
-                origin
-                        + " is not a valid key: write 32 bytes in Base64 (44 characters), as openssl rand -base64 32 prints them");
+        throw new IdentityException(origin
+                + " is not a valid key: write 32 bytes in Base64 (44 characters), as openssl rand -base64 32"
+                + " prints them");
     }
 
     /** The text that stands for the key. */
@@ -66,11 +66,19 @@ public final class EncryptionKey {
 
     /** By which a file knows its key, and nobody learns anything of the key. */
     byte[] fingerprint() {
+        return Arrays.copyOf(derive("partita credentials"), FINGERPRINT_BYTES);
+    }
+
+    /** What nodes prove to each other. It reveals nothing of the key. */
+    byte[] clusterSecret() {
+        return derive("partita cluster");
+    }
+
+    private byte[] derive(String purpose) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(bytes, "HmacSHA256"));
-            byte[] full = mac.doFinal("partita credentials".getBytes(StandardCharsets.UTF_8));
-            return Arrays.copyOf(full, FINGERPRINT_BYTES);
+            return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java runtime has HmacSHA256", e);
         }

@@ -53,6 +53,11 @@ public final class KeySource {
                 new String(PrivateFiles.read(file), StandardCharsets.US_ASCII), "the key file " + file);
     }
 
+    /** The secret that the nodes with this key prove to each other. */
+    public byte[] clusterSecret() throws IOException {
+        return load().clusterSecret();
+    }
+
     /** The key, which is made if it is to be in a file that is not there. */
     EncryptionKey loadOrCreate(SecureRandom random) throws IOException {
         if (file == null || Files.exists(file)) {

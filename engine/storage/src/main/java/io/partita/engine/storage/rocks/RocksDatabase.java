@@ -1,6 +1,7 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.file.NewFileWatch;
 import io.partita.engine.storage.WriteBatch;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -72,6 +73,7 @@ final class RocksDatabase implements AutoCloseable {
     private final WriteOptions unlogged;
     private final Deque<RocksObject> owned;
     private final LogPadding padding;
+    private final NewFileWatch files;
     private final DiskReserve reserve;
     private final SpaceReclaimer reclaimer;
 
@@ -82,6 +84,7 @@ final class RocksDatabase implements AutoCloseable {
         this.reserve = reserve;
         this.reclaimer = new SpaceReclaimer(database, () -> reserve.fit(0));
         this.padding = new LogPadding(data);
+        this.files = NewFileWatch.start(data);
         this.database = database;
         this.owned = owned;
         // A write that waits inside RocksDB for files to be written holds up the recovery that would write them.
@@ -285,6 +288,7 @@ final class RocksDatabase implements AutoCloseable {
     @Override
     public void close() {
         reclaimer.close();
+        files.close();
         database.close();
         owned.forEach(RocksObject::close);
     }
