@@ -875,6 +875,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <!-- The product has no unnamed variables, so tests may do without them too. -->
+                <arg>-Xep:UnnamedVariable:OFF</arg>
                 <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
             </configuration>

@@ -391,8 +391,7 @@ public final class PreparedQuery {
     private Contention beforeNextPlan(@Nullable Contention contention, QueryException refusal, Execution execution) {
         if (contention != null && !contention.pause()) {
             throw OutdatedPlans.conflict(
-                    "other clients altered the table before each attempt of the statement, which has changed nothing;"
-                            + " try again, or raise lockTimeout",
+                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout",
                     refusal);
         }
         Plan plan = executed(compiled.plan());
@@ -446,8 +445,7 @@ public final class PreparedQuery {
             } else if (failure.code() == QueryErrorCode.SCAN_REFUSED) {
                 execution.warn(new Execution.Warning(
                         Execution.Warning.PLAIN_PLAN,
-                        "the statement reads by the first columns of its keys, which may cost much more than the plan"
-                                + " that was refused: "
+                        "the statement reads by the first columns of its keys, which may cost much more than the plan that was refused: "
                                 + failure.getMessage()));
             }
             return outcome;

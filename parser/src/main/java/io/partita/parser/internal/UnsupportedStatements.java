@@ -11,14 +11,12 @@ final class UnsupportedStatements {
     private static final String INHERITANCE =
             "inheritance is not supported; copy the columns with (LIKE table), and unite the tables in a view";
     private static final String PARTITIONS =
-            "partitioned tables are not supported; leave the partitions out, because Partita splits every table by its"
-                    + " key";
+            "partitioned tables are not supported; leave the partitions out, because Partita splits every table by its key";
 
     private static final List<Refused> REFUSED = List.of(
             new Refused(
                     OBJECT + "(FUNCTION|ALIAS|AGGREGATE|OPERATOR|CAST|(PROCEDURAL )?LANGUAGE) .*",
-                    "stored functions are not supported; use DO for code that runs once, a view or a generated column"
-                            + " for a value, or the application"),
+                    "stored functions are not supported; use DO for code that runs once, a view or a generated column for a value, or the application"),
             new Refused(
                     "(PREPARE|EXECUTE) .*",
                     "PREPARE and EXECUTE are not supported as statements; use the prepared statements of your driver"),
@@ -34,8 +32,7 @@ final class UnsupportedStatements {
                     "procedural code stands only in a block; write DO $$ DECLARE … BEGIN … END $$"),
             new Refused(
                     OBJECT + "EXTENSION .*",
-                    "this extension is not supported; Partita has only citext, vector, and the random values and"
-                            + " hashes of uuid-ossp and pgcrypto"),
+                    "this extension is not supported; Partita has only citext, vector, and the random values and hashes of uuid-ossp and pgcrypto"),
             new Refused(
                     "CREATE TYPE \\S+ (AS RANGE |AS )?\\( .*|ALTER TYPE \\S+ \\S+ ATTRIBUTE .*",
                     "composite, range and base types are not supported; use JSONB or several columns"),
@@ -47,22 +44,18 @@ final class UnsupportedStatements {
                     "only tables and views can be temporary; create an ordinary one, and drop it afterwards"),
             new Refused(
                     OBJECT
-                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+"
-                            + " \\S+ SET SCHEMA .*",
-                    "the only schema is public, and changes of schemas are not supported; the property tablePrefix"
-                            + " keeps sets of tables apart"),
+                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*",
+                    "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             new Refused(
                     "ALTER DATABASE .*",
-                    "this change of a database is not supported; ALTER DATABASE name takes SET and RESET, and 'partita"
-                            + " copy' moves tables"),
+                    "this change of a database is not supported; ALTER DATABASE name takes SET and RESET, and 'partita copy' moves tables"),
             new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
             new Refused(
                     OBJECT + "POLICY .*|" + ALTER_TABLE + "(ENABLE|FORCE) ROW LEVEL .*",
                     "row level security is not supported; 'partita policy' limits a user to some keys"),
             new Refused(
                     OBJECT + "(FOREIGN|SERVER|PUBLICATION|SUBSCRIPTION) .*",
-                    "foreign tables and logical replication are not supported; CHANGES(table) reads the changes of a"
-                            + " table"),
+                    "foreign tables and logical replication are not supported; CHANGES(table) reads the changes of a table"),
             new Refused(OBJECT + "COLLATION .*", "collations are not supported; a CITEXT column compares without case"),
             new Refused(
                     "(LISTEN|UNLISTEN|NOTIFY) .*",
@@ -112,8 +105,7 @@ final class UnsupportedStatements {
                             .matches()) {
                 throw source.unsupported(
                         tokens.get(at),
-                        "the collations of languages are not supported, and text is ordered by its bytes; leave out"
-                                + " COLLATE, or use CITEXT to ignore case");
+                        "the collations of languages are not supported, and text is ordered by its bytes; leave out COLLATE, or use CITEXT to ignore case");
             } else if (followsColumns && type == PartitaLexer.PARTITION && next == PartitaLexer.BY) {
                 throw source.unsupported(tokens.get(at), PARTITIONS);
             } else if (followsColumns

@@ -228,8 +228,7 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.OfPort) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
-                    "this statement works only on PostgreSQL's port; JDBC has methods for cursors, prepared statements"
-                            + " and properties");
+                    "this statement works only on PostgreSQL's port; JDBC has methods for cursors, prepared statements and properties");
         } else if (plan instanceof Plan.SettingConstraints setting) {
             return setConstraints(setting, execution);
         } else if (plan instanceof Plan.CheckingTable checking) {
@@ -251,8 +250,7 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "COPY needs a stream of rows; call copyIn or copyOut of PartitaStatement, or use the shell: a"
-                            + " script, or \\copy");
+                    "COPY needs a stream of rows; call copyIn or copyOut of PartitaStatement, or use the shell: a script, or \\copy");
         } else if (plan instanceof Plan.Explaining explaining) {
             return new Outcome.Rows(explain(explaining, arguments, execution));
         }
@@ -304,8 +302,7 @@ public final class PlanExecutor {
                     QueryErrorCode.TRANSACTION_REFUSED,
                     isDryRun
                             ? "a dry run would not see the writes of this transaction; commit them first"
-                            : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the"
-                                    + " statement by itself, with autocommit");
+                            : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
         }
         PlanExecutor alone = new PlanExecutor(this, transactions.store(), null);
         return new BulkRun(new BulkTarget(

@@ -65,8 +65,7 @@ final class AbandonedChanges {
                     if (failures.merge(table.name(), 1, Integer::sum) == 2) {
                         LOG.log(
                                 System.Logger.Level.WARNING,
-                                "The interrupted change of table {0} cannot be ended yet; CHECK TABLE tries it with"
-                                        + " the rights of its user: {1}",
+                                "The interrupted change of table {0} cannot be ended yet; CHECK TABLE tries it with the rights of its user: {1}",
                                 table.name(),
                                 failure.getMessage());
                     }

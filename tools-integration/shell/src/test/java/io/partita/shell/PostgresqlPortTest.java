@@ -77,10 +77,10 @@ class PostgresqlPortTest {
                 assertThat(greeting).contains("may read 1000000 units an hour");
                 try (Connection client = connect(port(greeting));
                         Statement statement = client.createStatement()) {
-                    assertThat(value(
-                                    statement,
-                                    "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near"
-                                            + " WHERE a.id = 'Basel'"))
+                    assertThat(
+                                    value(
+                                            statement,
+                                            "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near WHERE a.id = 'Basel'"))
                             .isEqualTo("3");
                     assertThat(value(
                                     statement,
@@ -103,8 +103,7 @@ class PostgresqlPortTest {
                 Statement setup = owner.createStatement()) {
             setup.execute("CREATE TABLE app (pk STRING PARTITION KEY)");
             setup.execute(
-                    "INSERT INTO app SELECT VALUE item FROM [{'pk': 'ORDER#a', 'lines': [{'qty': 2}, {'qty': 3}]},"
-                            + " {'pk': 'USER#b'}] item");
+                    "INSERT INTO app SELECT VALUE item FROM [{'pk': 'ORDER#a', 'lines': [{'qty': 2}, {'qty': 3}]}, {'pk': 'USER#b'}] item");
             amazon.with((request, service) -> request.operation().matches("(Describe|List|Get|BatchGet).*|Query|Scan")
                             || !request.target().startsWith("DynamoDB")
                     ? service.apply(request)
@@ -119,10 +118,10 @@ class PostgresqlPortTest {
             try (Connection client = connect(port(greeting(gateway)));
                     Statement statement = client.createStatement()) {
                 statement.execute("DISCARD ALL");
-                assertThat(value(
-                                statement,
-                                "SELECT data_type FROM information_schema.columns WHERE table_name = 'lines'"
-                                        + " AND column_name = 'qty'"))
+                assertThat(
+                                value(
+                                        statement,
+                                        "SELECT data_type FROM information_schema.columns WHERE table_name = 'lines' AND column_name = 'qty'"))
                         .isEqualTo("numeric");
                 assertThat(value(statement, "SELECT SUM(qty) FROM lines")).isEqualTo("5");
                 assertThatThrownBy(() -> statement.execute("CREATE VIEW kept AS SELECT 1"))

@@ -112,8 +112,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
                     throw new StoreException(
                             ErrorCode.UNAVAILABLE,
                             "This node cannot listen at " + address
-                                    + ": another program uses the port, or the address does not belong to this machine"
-                                    + " ("
+                                    + ": another program uses the port, or the address does not belong to this machine ("
                                     + origin(e) + ")",
                             e);
                 }

@@ -304,4 +304,22 @@ class DerivedGraphTest {
         graphs.keepOnly(Set.of());
         Eventually.holds(() -> assertThat(directory).isEmptyDirectory());
     }
+
+    @Test
+    void aDroppedGraphFreesItsSpaceAlthoughItIsMapped(@TempDir java.nio.file.Path elsewhere) throws Exception {
+        fill();
+        open(VectorDistance.COSINE, null);
+        java.nio.file.Path link;
+        try (Stream<java.nio.file.Path> files = Files.walk(directory)) {
+            link = Files.createLink(
+                    elsewhere.resolve("link"),
+                    files.filter(file -> file.endsWith("vectors")).findAny().orElseThrow());
+        }
+        assertThat(graph.search(nearest(draw(), null)).matches()).hasSize(10);
+        assertThat(link).isNotEmptyFile();
+
+        graph.close(false);
+
+        assertThat(link).isEmptyFile();
+    }
 }

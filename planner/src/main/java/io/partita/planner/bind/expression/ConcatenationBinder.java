@@ -75,8 +75,7 @@ final class ConcatenationBinder {
             if (literal.value().stripLeading().startsWith("{")) {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH,
-                        "text in braces is no list; write ARRAY['a', 'b'], or cast the text to VARCHAR or MAP to add"
-                                + " it as one element",
+                        "text in braces is no list; write ARRAY['a', 'b'], or cast the text to VARCHAR or MAP to add it as one element",
                         literal.position());
             }
             return side.scalar();

@@ -198,8 +198,7 @@ public final class ClusterCommand extends CommandGroup {
             say(
                     credentials.in(console).takeOver(contact.contact())
                             ? "The cluster keeps these users and policies now. Change them from any node."
-                            : "The cluster keeps its users and policies already. Commands on this directory change"
-                                    + " those from now on. If it had others, they are in its file credentials.former.");
+                            : "The cluster keeps its users and policies already. Commands on this directory change those from now on. If it had others, they are in its file credentials.former.");
             return ExitCode.OK;
         });
     }

@@ -52,8 +52,8 @@ public final class CacheCommand extends ServingCommand {
             names = "--upstream",
             required = true,
             paramLabel = "URL",
-            description = "The store behind the cache: http://HOST:PORT, dynamodb://REGION, or a JDBC URL with its"
-                    + " properties.")
+            description =
+                    "The store behind the cache: http://HOST:PORT, dynamodb://REGION, or a JDBC URL with its properties.")
     private String upstream = "";
 
     @Option(
@@ -89,8 +89,7 @@ public final class CacheCommand extends ServingCommand {
             paramLabel = "N",
             defaultValue = "100000",
             description =
-                    "The requests a second that this node takes; each item of a batch is one. 0 takes all. Default:"
-                            + " ${DEFAULT-VALUE}")
+                    "The requests a second that this node takes; each item of a batch is one. 0 takes all. Default: ${DEFAULT-VALUE}")
     private long maxRate;
 
     @Option(

@@ -38,8 +38,7 @@ abstract class EngineCommand extends ServingCommand {
             converter = DurationConverter.class,
             defaultValue = "PT0S",
             description =
-                    "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra"
-                            + " time.")
+                    "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra time.")
     private Duration tableDelay;
 
     @Option(
@@ -48,15 +47,13 @@ abstract class EngineCommand extends ServingCommand {
             converter = DurationConverter.class,
             defaultValue = "PT0S",
             description =
-                    "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon."
-                            + " Default: never.")
+                    "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
     private Duration timeToLiveDelay;
 
     @Option(
             names = "--throttle",
             description =
-                    "Limit requests to the capacity of their tables, and changes of capacity to the quotas, as Amazon"
-                            + " DynamoDB does.")
+                    "Limit requests to the capacity of their tables, and changes of capacity to the quotas, as Amazon DynamoDB does.")
     private boolean throttle;
 
     @Option(
@@ -77,8 +74,7 @@ abstract class EngineCommand extends ServingCommand {
             paramLabel = "SIZE",
             converter = BytesOption.class,
             description =
-                    "The memory for cached blocks, rows and ranges, such as 4GB. Default: at least 96 MB, by the size"
-                            + " of the heap.")
+                    "The memory for cached blocks, rows and ranges, such as 4GB. Default: at least 96 MB, by the size of the heap.")
     private @Nullable Long storageCache;
 
     @Mixin

@@ -75,8 +75,7 @@ public final class GatewayCommand implements Callable<Integer> {
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1",
             description =
-                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; others need"
-                            + " TLS.")
+                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; others need TLS.")
     private InetAddress host;
 
     @Mixin
@@ -90,9 +89,9 @@ public final class GatewayCommand implements Callable<Integer> {
     @Option(
             names = {"-P", "--property"},
             paramLabel = "NAME=VALUE",
-            description = "A property of all sessions, such as scanLimitUnits=50000 or readOnly=true. With dynamodb://,"
-                    + " maxReadUnits is "
-                    + BILLED_UNITS_PER_STATEMENT + " by default.")
+            description =
+                    "A property of all sessions, such as scanLimitUnits=50000 or readOnly=true. With dynamodb://, maxReadUnits is "
+                            + BILLED_UNITS_PER_STATEMENT + " by default.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin
@@ -144,8 +143,7 @@ public final class GatewayCommand implements Callable<Integer> {
     private void check() {
         if (!host.isLoopbackAddress() && withoutAuthentication) {
             throw wrongUsage(
-                    "--no-auth admits every client: use it only with a --host that other machines cannot reach, such"
-                            + " as 127.0.0.1");
+                    "--no-auth admits every client: use it only with a --host that other machines cannot reach, such as 127.0.0.1");
         } else if (certificates.fault(host) != null) {
             throw wrongUsage(String.valueOf(certificates.fault(host)));
         } else if (port < 0 || port > 65_535) {

@@ -241,8 +241,7 @@ public final class NodeCommand extends EngineCommand {
             converter = DurationConverter.class,
             defaultValue = "PT1M",
             description =
-                    "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata"
-                            + " set. Default: ${DEFAULT-VALUE}")
+                    "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata set. Default: ${DEFAULT-VALUE}")
     private Duration credentialsLease = Duration.ZERO;
 
     @Option(

@@ -159,8 +159,7 @@ final class NodeUsers implements Runnable {
         } catch (IOException | IdentityException failure) {
             LOG.log(
                     Level.WARNING,
-                    "The cluster keeps the users, and {0} cannot follow: {1}. Run partita cluster keep-users on that"
-                            + " directory before you change users through it",
+                    "The cluster keeps the users, and {0} cannot follow: {1}. Run partita cluster keep-users on that directory before you change users through it",
                     folder.path(),
                     failure.getMessage());
         }

@@ -68,8 +68,7 @@ abstract class ServingCommand implements Callable<Integer> {
             paramLabel = "ADDRESS",
             defaultValue = "127.0.0.1",
             description =
-                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; 0.0.0.0 admits"
-                            + " all.")
+                    "The address for clients. The default, ${DEFAULT-VALUE}, admits only this machine; 0.0.0.0 admits all.")
     private InetAddress host;
 
     @Mixin

@@ -193,9 +193,9 @@ public final class Session {
                     isInOlderDump ? OlderDump.translated(statement.text()) : Optional.of(statement.text());
             return text.isEmpty() || runStatement(text.get(), place);
         } else if (step instanceof ScriptStep.TooLong) {
-            return complain(place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH
-                    + " characters that it may have, comments included; split it, or look for a missing"
-                    + " semicolon or closing quote");
+            return complain(
+                    place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH
+                            + " characters that it may have, comments included; split it, or look for a missing semicolon or closing quote");
         }
         ScriptStep.Command command = (ScriptStep.Command) step;
         String[] words = withoutSemicolon(command.text()).split("\\s+", 2);
@@ -400,9 +400,9 @@ public final class Session {
                         ? runner.copyOut(copy.statement(), runner.results().writer(), place)
                         : copyToFile(copy.statement(), FileName.path(file), place);
             } else if (file == null && followingData == null) {
-                return complain(place
-                        + "the rows of COPY FROM STDIN follow it in a script; for a file, write \\copy TABLE"
-                        + " FROM 'FILE'");
+                return complain(
+                        place
+                                + "the rows of COPY FROM STDIN follow it in a script; for a file, write \\copy TABLE FROM 'FILE'");
             }
             try (Reader data =
                     file == null ? followingData.get() : ScriptText.open(FileName.existing(file), encoding)) {

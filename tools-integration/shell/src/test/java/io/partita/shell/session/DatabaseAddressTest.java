@@ -67,4 +67,18 @@ class DatabaseAddressTest {
             assertThat(address.withKeyOf(ENVIRONMENT)).isEqualTo(address);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:partita://KEY:secret@host:8000",
+                "//KEY:a/secret@@host:8000?tls=true",
+                "dynamodb://KEY:secret@eu-central-1",
+                "//host:8000?password=secret@x"
+            })
+    void showsNoSecret(String written) {
+        assertThat(DatabaseAddress.of(written, Map.of()).toString())
+                .startsWith("jdbc:partita:")
+                .doesNotContain("secret");
+    }
 }

@@ -136,9 +136,7 @@ final class FeatureUpgrade {
                 ErrorCode.RESOURCE_IN_USE,
                 String.format(
                         Locale.ROOT,
-                        "Node %s runs a release before %s (feature level %d), and another node runs a release after"
-                            + " %2$s. Upgrade all nodes to %2$s first, or stop all nodes and start them with the new"
-                            + " release",
+                        "Node %s runs a release before %s (feature level %d), and another node runs a release after %2$s. Upgrade all nodes to %2$s first, or stop all nodes and start them with the new release",
                         node.id(),
                         OldestPeer.RELEASE,
                         level));

@@ -45,9 +45,9 @@ public final class EncryptionKey {
         } catch (IllegalArgumentException notBase64) {
             // Said below, without the text.
         }
-        throw new IdentityException(origin
-                + " is not a valid key: write 32 bytes in Base64 (44 characters), as openssl rand -base64 32"
-                + " prints them");
+        throw new IdentityException(
+                origin
+                        + " is not a valid key: write 32 bytes in Base64 (44 characters), as openssl rand -base64 32 prints them");
     }
 
     /** The text that stands for the key. */

@@ -88,8 +88,7 @@ public final class TableHolds implements AutoCloseable {
                 && catalog.rights(GuardOwners.original(table)).denied().contains(CallerRights.OWNING)) {
             throw new StoreException(
                     ErrorCode.ACCESS_DENIED,
-                    "a transaction with definitions or very many rows needs the permissions to read, write, create,"
-                            + " alter and drop all of \""
+                    "a transaction with definitions or very many rows needs the permissions to read, write, create, alter and drop all of \""
                             + table + "\"; grant them, or run the statement by itself and on fewer rows");
         }
     }
