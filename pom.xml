@@ -90,7 +90,8 @@
          fails a valid query. ExcludedRowsTest and FirstRowsTest show whether a newer release will do. -->
     <calcite.version>1.42.0</calcite.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <error-prone.version>2.54.0</error-prone.version>
+    <!-- Newer releases widen ReferenceEquality and MixedMutabilityReturnType to many places of existing code. -->
+    <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -875,8 +876,6 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- The product has no unnamed variables, so tests may do without them too. -->
-                <arg>-Xep:UnnamedVariable:OFF</arg>
                 <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
             </configuration>

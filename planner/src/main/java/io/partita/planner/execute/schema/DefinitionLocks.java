@@ -55,7 +55,9 @@ public final class DefinitionLocks implements AutoCloseable {
         }
         try {
             plan.steps().forEach(this::lockTables);
-            if (owner().lockNames(names, execution)) {
+            // A client of a server may have an older copy of a type, or of the tables that use it.
+            if (owner().lockNames(names, execution)
+                    || (!catalog.watch().isInProcess() && !names.stream().allMatch(Lock::isOfName))) {
                 catalog.invalidateAll();
             }
             return true;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three processes with mutual TLS, whose users move from their files into the metadata set. */
+/** Three processes with mutual TLS, which found their cluster without users. Their later users move from their files into the metadata set. */
 @Tag("cluster")
 @Tag("extended")
 class ClusterUsersTest {
@@ -41,11 +41,23 @@ class ClusterUsersTest {
         String admin = TestUsers.create(folder(0), "admin", "full-access");
         String forgotten = TestUsers.create(folder(1), "forgotten", "full-access");
         TestUsers.create(folder(2), "other", "full-access");
+        Path settings = Files.writeString(directory.resolve("settings"), "no-auth = true");
         try (ThreeNodes cluster = ThreeNodes.in(
                 directory,
-                i -> Stream.concat(tls.stream(), Stream.of("--credentials=" + folder(i), "--credentials-lease=PT10S"))
+                i -> Stream.concat(
+                                tls.stream(),
+                                Stream.of(
+                                        "--credentials=" + folder(i),
+                                        "--credentials-lease=PT10S",
+                                        "--config=" + settings))
                         .toList())) {
             List<ServingProcess> nodes = cluster.nodes();
+            for (ServingProcess node : nodes) {
+                node.start(QUICK);
+            }
+            cluster.awaitReady();
+            nodes.forEach(ServingProcess::close);
+            Files.writeString(settings, "");
             for (ServingProcess node : nodes) {
                 node.start(QUICK);
             }
@@ -76,6 +88,11 @@ class ClusterUsersTest {
             assertThat(answers(nodes.subList(1, 3), admin)).containsOnly("28000");
             nodes.get(0).start(QUICK).awaitReady();
             assertThat(answers(nodes, admin)).containsOnly("28000");
+
+            Files.writeString(settings, "no-auth = true");
+            nodes.get(2).close();
+            assertThatThrownBy(() -> nodes.get(2).start(QUICK).awaitReady())
+                    .hasMessageContaining("takes no node with --no-auth");
 
             nodes.subList(1, 3).forEach(ServingProcess::close);
             Eventually.holds(() -> assertThatThrownBy(() -> connect(nodes.get(0), successor))
