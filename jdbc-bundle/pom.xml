@@ -341,6 +341,9 @@
                     <exclude>**/Driver.class</exclude>
                     <exclude>**/UnregisteredDriver.class</exclude>
                     <exclude>codegen/**</exclude>
+                    <!-- The messages of a remote protocol that Partita does not speak. -->
+                    <exclude>org/apache/calcite/avatica/proto/Requests*</exclude>
+                    <exclude>org/apache/calcite/avatica/proto/Responses*</exclude>
                     <exclude>*.proto</exclude>
                   </excludes>
                 </filter>
