@@ -4,7 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.statement.Batch;
-import io.partita.parser.syntax.DeclaredParameter;
+import io.partita.planner.DeclaredParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.Outcome;
@@ -62,7 +62,7 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
 
     /** A block may write on anything that it has read, so all its reads are those of a write. */
     @Override
-    public PreparedQuery prepare(String sql, List<DeclaredParameter> declared) throws BlockFailure {
+    public PreparedQuery prepare(String sql, DeclaredParameters declared) throws BlockFailure {
         String text = catalog().hasLaggingIndexes() ? sql + StatementCompiler.PART_OF_WRITE : sql;
         return translating(() -> connection.prepareStrong(text, declared));
     }
@@ -91,7 +91,7 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
     private <T extends @Nullable Object> T inOwnTransaction(Work<T> work) throws BlockFailure {
         SessionTransactions transactions = connection.transactions();
         try {
-            transactions.execute(prepare("BEGIN", List.of()), List.of(), execution);
+            transactions.execute(prepare("BEGIN", DeclaredParameters.NONE), List.of(), execution);
             T result = work.run();
             transactions.commit();
             return result;

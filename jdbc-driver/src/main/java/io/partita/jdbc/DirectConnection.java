@@ -10,6 +10,7 @@ import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.DatabaseDefaults;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.planner.DeclaredParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
@@ -58,7 +59,7 @@ public final class DirectConnection implements AutoCloseable {
 
     /** Prepares a statement under the options that a supplier gives. It may ask twice. */
     public PreparedQuery prepare(String text, Supplier<SessionOptions> options) {
-        return connection.prepareUnder(options, text, List.of());
+        return connection.prepareUnder(options, text, DeclaredParameters.NONE);
     }
 
     /** What the stored names of its tables begin with. */

@@ -22,7 +22,7 @@ import io.partita.jdbc.statement.StatementKind;
 import io.partita.jdbc.value.MemoryBlob;
 import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.parser.syntax.DeclaredParameter;
+import io.partita.planner.DeclaredParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.TemporaryTables;
@@ -131,7 +131,7 @@ final class SessionConnection extends TransactedConnection {
     }
 
     /** Prepares a statement under the current options. The first CREATE TEMPORARY TABLE gives the connection its schema for them, and so changes those options. */
-    PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text, List<DeclaredParameter> declared) {
+    PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text, DeclaredParameters declared) {
         TemporaryTables temporary = transactions().temporaryTables();
         temporary.catchUp();
         PreparedQuery query = new PreparedQuery(this::engine, transactions()::queueFor, text, declared, current.get());
@@ -230,11 +230,11 @@ final class SessionConnection extends TransactedConnection {
     }
 
     KeyedQuery prepare(@Nullable String sql, KeyColumns keys) throws SQLException {
-        return prepare(sql, List.of(), keys, this::options);
+        return prepare(sql, DeclaredParameters.NONE, keys, this::options);
     }
 
     /** Prepares a statement that reads strongly, whatever the connection says. Its scans may read as many bytes as those of any other. */
-    PreparedQuery prepareStrong(String sql, List<DeclaredParameter> declared) throws SQLException {
+    PreparedQuery prepareStrong(String sql, DeclaredParameters declared) throws SQLException {
         return prepare(
                         sql,
                         declared,
@@ -246,7 +246,7 @@ final class SessionConnection extends TransactedConnection {
     }
 
     private KeyedQuery prepare(
-            @Nullable String sql, List<DeclaredParameter> declared, KeyColumns keys, Supplier<SessionOptions> current)
+            @Nullable String sql, DeclaredParameters declared, KeyColumns keys, Supplier<SessionOptions> current)
             throws SQLException {
         String text = Quoting.requireText(sql);
         try {

@@ -74,13 +74,13 @@ public final class PreparedQuery {
             Supplier<QueryEngine> engines,
             TableQueue.@Nullable Waiter waiter,
             String text,
-            List<DeclaredParameter> declared,
+            DeclaredParameters declared,
             SessionOptions options) {
         this(
                 engines,
                 waiter,
                 options.dialect().isSql() ? NestedComments.flatten(text) : text,
-                declared,
+                declared.all(),
                 options,
                 List.of());
     }

@@ -168,7 +168,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Prepares a statement as {@link PreparedQuery#prepare} says. */
     public PreparedQuery prepare(String text, SessionOptions options) {
-        return new PreparedQuery(() -> this, null, text, List.of(), options);
+        return new PreparedQuery(() -> this, null, text, DeclaredParameters.NONE, options);
     }
 
     /** Begins a transaction; {@link PreparedQuery#execute(List, Execution, Transaction)} executes its statements. */

@@ -1,7 +1,7 @@
 package io.partita.session.block;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.parser.syntax.DeclaredParameter;
+import io.partita.planner.DeclaredParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -35,7 +35,7 @@ public interface BlockTarget {
     /** A failure of the query layer as the connection reports it. */
     BlockFailure explain(RuntimeException failure);
 
-    PreparedQuery prepare(String sql, List<DeclaredParameter> declared) throws BlockFailure;
+    PreparedQuery prepare(String sql, DeclaredParameters declared) throws BlockFailure;
 
     /** The options of the connection, which a statement of the block may have changed. */
     SessionOptions options();

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.DeclaredParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -72,7 +73,9 @@ final class VariableParameters {
     /** Prepares the text of EXECUTE, which need not use all values. */
     Bound bindNumbered(String sql, List<BlockValue> values) throws BlockFailure {
         PreparedQuery query = target.prepare(
-                sql, values.stream().map(value -> value.declared("")).toList());
+                sql,
+                new DeclaredParameters(
+                        values.stream().map(value -> value.declared("")).toList()));
         return new Bound(
                 query,
                 values.stream()
@@ -98,7 +101,9 @@ final class VariableParameters {
                     .append(')');
             copied = use.last().position().offset() + use.last().position().length();
         }
-        return new Bound(target.prepare(text.append(sql, copied, sql.length()).toString(), declared), values);
+        return new Bound(
+                target.prepare(text.append(sql, copied, sql.length()).toString(), new DeclaredParameters(declared)),
+                values);
     }
 
     private List<PathExpression> paths(String sql) {

@@ -209,7 +209,9 @@ class ServedSettingsTest {
 
     /** The texts of messages may change, and a newer server may warn of more. */
     private static List<String> results(String output) {
-        return output.lines()
+        // The JVM ends its own warnings about native access with an empty line.
+        return output.replaceAll("(?m)^(WARNING: Restricted methods.*\\R)\\R", "$1")
+                .lines()
                 .filter(line -> !line.startsWith("WARNING"))
                 .map(line -> line.replaceFirst("^(ERROR \\w+).*", "$1"))
                 .toList();

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * The groups of one node, which share an address. Members on other nodes reach them there. So can any other program
@@ -47,13 +48,19 @@ public final class RaftHost implements Consensus, AutoCloseable {
     /** What takes requests, and what answers them. */
     private record Listening(RpcServer server, ExecutorService requests, PeerChecks checks) {}
 
-    private RaftHost(String cluster, String node, HostAndPort address, ConsensusOptions options, Listening listening) {
+    private RaftHost(
+            String cluster,
+            String node,
+            HostAndPort address,
+            ConsensusOptions options,
+            Listening listening,
+            LongSupplier nanoTime) {
         this.cluster = cluster;
         this.node = node;
         this.address = address;
         this.options = options;
         this.listening = listening;
-        this.timeout = new ElectionTimeout(options, System::nanoTime);
+        this.timeout = new ElectionTimeout(options, nanoTime);
         this.background = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "consensus-snapshots-" + node);
             thread.setDaemon(true);
@@ -64,10 +71,11 @@ public final class RaftHost implements Consensus, AutoCloseable {
     /**
      * Listens where it is reached.
      *
-     * @see #start(String, String, HostAndPort, HostAndPort, ConsensusOptions, PeerChecks)
+     * @see #start(String, String, HostAndPort, HostAndPort, ConsensusOptions, PeerChecks, LongSupplier)
      */
-    public static RaftHost start(String cluster, String node, HostAndPort address, ConsensusOptions options) {
-        return start(cluster, node, address, address, options, PeerChecks.NONE);
+    public static RaftHost start(
+            String cluster, String node, HostAndPort address, ConsensusOptions options, LongSupplier nanoTime) {
+        return start(cluster, node, address, address, options, PeerChecks.NONE, nanoTime);
     }
 
     /**
@@ -85,12 +93,13 @@ public final class RaftHost implements Consensus, AutoCloseable {
             HostAndPort address,
             HostAndPort listen,
             ConsensusOptions options,
-            PeerChecks checks) {
+            PeerChecks checks,
+            LongSupplier nanoTime) {
         ExecutorService requests = (ExecutorService) JRaftUtils.createExecutor("consensus-requests-", RPC_THREADS);
         try {
             Listening listening = new Listening(listen(listen, requests, checks), requests, checks);
             DirectResponses.install();
-            RaftHost host = new RaftHost(cluster, node, address, options, listening);
+            RaftHost host = new RaftHost(cluster, node, address, options, listening, nanoTime);
             NodeManager.getInstance().addAddress(new Endpoint(address.host(), address.port()));
             return host;
         } catch (RuntimeException e) {

@@ -73,7 +73,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void start(int node, List<HostAndPort> known) {
-        RaftHost host = RaftHost.start("test", "node-" + node, peers.get(node), options);
+        RaftHost host = RaftHost.start("test", "node-" + node, peers.get(node), options, System::nanoTime);
         hosts.put(node, host);
         groups.put(node, host.open(SET, directory(node), known, BUDGET));
     }

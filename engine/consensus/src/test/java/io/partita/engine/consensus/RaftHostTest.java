@@ -20,7 +20,7 @@ class RaftHostTest {
     @RepeatedTest(10)
     void noConnectionOutlivesItsHost() throws IOException {
         HostAndPort address = new HostAndPort("127.0.0.1", FreePorts.one());
-        RaftHost host = RaftHost.start("test", "node", address, LocalCluster.QUICK);
+        RaftHost host = RaftHost.start("test", "node", address, LocalCluster.QUICK, System::nanoTime);
         List<Socket> sockets = new ArrayList<>(List.of(new Socket(address.host(), address.port())));
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(host::close);
         try {

@@ -105,7 +105,8 @@ class SingleMemberTest {
     void anAddressThatIsTakenIsSaid() {
         try (LocalCluster cluster = LocalCluster.started(directory, 1)) {
             StoreException refused = catchThrowableOfType(
-                    StoreException.class, () -> RaftHost.start("test", "other", cluster.peer(0), LocalCluster.QUICK));
+                    StoreException.class,
+                    () -> RaftHost.start("test", "other", cluster.peer(0), LocalCluster.QUICK, System::nanoTime));
             assertThat(refused.code()).isEqualTo(ErrorCode.UNAVAILABLE);
             assertThat(refused).hasMessageContaining("cannot listen at " + cluster.peer(0));
         }

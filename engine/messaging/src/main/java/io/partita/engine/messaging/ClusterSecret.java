@@ -1,6 +1,7 @@
 package io.partita.engine.messaging;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import java.net.SocketAddress;
 import java.security.GeneralSecurityException;
@@ -32,26 +33,27 @@ public final class ClusterSecret {
     static final int BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final @Nullable Supplier<byte[]> source;
+    private final @Nullable SecureRandom random;
     private final Set<SocketAddress> demanding = ConcurrentHashMap.newKeySet();
     private final Map<Channel, Consumer<Channel>> unproven = new ConcurrentHashMap<>();
     private @Nullable SecretKeySpec key;
     private volatile boolean isRequired;
 
-    private ClusterSecret(@Nullable Supplier<byte[]> source) {
+    private ClusterSecret(@Nullable Supplier<byte[]> source, @Nullable SecureRandom random) {
+        this.random = random;
         this.source = source;
     }
 
     /** For a process without users. */
     public static ClusterSecret none() {
-        return new ClusterSecret(null);
+        return new ClusterSecret(null, null);
     }
 
     /** For one process. The source is read when the secret is first needed. */
-    public static ClusterSecret of(Supplier<byte[]> source) {
-        return new ClusterSecret(source);
+    public static ClusterSecret of(Supplier<byte[]> source, SecureRandom random) {
+        return new ClusterSecret(source, random);
     }
 
     public boolean exists() {
@@ -83,6 +85,13 @@ public final class ClusterSecret {
         return new ProofCheck(this, dismissal);
     }
 
+    /** The same for a connection that may simply be closed. */
+    public ChannelHandler accepting() {
+        return accepting(channel -> {
+            ChannelFuture unused = channel.close();
+        });
+    }
+
     /** Returns the first handler of an outgoing connection. */
     public ChannelHandler connecting() {
         return new ProofOffer(this);
@@ -111,9 +120,9 @@ public final class ClusterSecret {
         }
     }
 
-    static byte[] challenge() {
+    byte[] challenge() {
         byte[] challenge = new byte[BYTES];
-        RANDOM.nextBytes(challenge);
+        Objects.requireNonNull(random).nextBytes(challenge);
         return challenge;
     }
 

@@ -45,7 +45,7 @@ final class ProofCheck extends ByteToMessageDecoder {
             refuse(context, ClusterSecret.LACK);
         } else if (in.readableBytes() > ClusterSecret.BYTES) {
             byte[] callers = read(in.skipBytes(1));
-            byte[] own = ClusterSecret.challenge();
+            byte[] own = secret.challenge();
             expected = secret.proof(false, callers, own);
             ChannelFuture unused = context.writeAndFlush(
                     Unpooled.wrappedBuffer(new byte[] {ClusterSecret.OFFER}, own, secret.proof(true, callers, own)));

@@ -18,13 +18,13 @@ final class ProofOffer extends ChannelDuplexHandler {
     private final ClusterSecret secret;
     private final ByteBuf answer =
             Unpooled.wrappedBuffer(new byte[ANSWER_BYTES]).clear();
-    private final byte[] challenge = ClusterSecret.challenge();
-    private final Queue<HeldWrite> held = new ArrayDeque<>();
+    private byte[] challenge = {};
+    private final Queue<WaitingWrite> held = new ArrayDeque<>();
 
     /** Bolt may write before this handler learns that the channel is active. */
     private boolean holdsWrites = true;
 
-    private record HeldWrite(Object message, ChannelPromise promise) {}
+    private record WaitingWrite(Object message, ChannelPromise promise) {}
 
     ProofOffer(ClusterSecret secret) {
         this.secret = secret;
@@ -33,6 +33,7 @@ final class ProofOffer extends ChannelDuplexHandler {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         if (secret.isOfferedTo(context.channel().remoteAddress())) {
+            challenge = secret.challenge();
             ChannelFuture unused =
                     context.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {ClusterSecret.OFFER}, challenge));
         } else {
@@ -44,7 +45,7 @@ final class ProofOffer extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         if (holdsWrites) {
-            held.add(new HeldWrite(message, promise));
+            held.add(new WaitingWrite(message, promise));
         } else {
             ChannelFuture unused = context.write(message, promise);
         }
@@ -52,7 +53,7 @@ final class ProofOffer extends ChannelDuplexHandler {
 
     private void release(ChannelHandlerContext context) {
         holdsWrites = false;
-        for (HeldWrite write = held.poll(); write != null; write = held.poll()) {
+        for (WaitingWrite write = held.poll(); write != null; write = held.poll()) {
             write(context, write.message(), write.promise());
         }
         context.flush();

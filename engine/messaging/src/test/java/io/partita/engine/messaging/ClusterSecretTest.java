@@ -8,6 +8,7 @@ import io.partita.engine.api.error.StoreException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class ClusterSecretTest {
     private final AtomicInteger handled = new AtomicInteger();
 
     private static ClusterSecret secret(String text) {
-        return ClusterSecret.of(() -> Exchange.bytes(text));
+        return ClusterSecret.of(() -> Exchange.bytes(text), new SecureRandom());
     }
 
     private static ClusterSecret required(String text) {

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 /** Binds the statements that define or show tables.  */
 public final class DefinitionBinder {
     /** Dumps revoke from PUBLIC, which has no rights here. */
-    private static final Pattern OF_USERS =
-            Pattern.compile("(?is)REVOKE\\b(?!.*\\bFROM\\s+PUBLIC(\\s+(CASCADE|RESTRICT))?$).*");
+    private static final Pattern OF_USERS = Pattern.compile(
+            "(?is)(ALTER\\s+DEFAULT\\b.*\\b)?REVOKE\\b(?!.*\\bFROM\\s+PUBLIC(\\s+(CASCADE|RESTRICT))?$).*");
 
     /** The statements without an effect whose aim is reached already: they drop what cannot exist, or ask for the schema public. */
     private static final Pattern ALREADY_TRUE =

@@ -84,7 +84,7 @@ public record ClusterContact(
         MessagingOptions options = MessagingOptions.of(cluster);
         if (key != null) {
             byte[] secret = key.clusterSecret();
-            options = options.withSecret(ClusterSecret.of(() -> secret));
+            options = options.withSecret(ClusterSecret.of(() -> secret, new SecureRandom()));
         }
         return ClusterConsole.of(
                 nodes, certificates == null ? options : options.withTls(load(certificates)), System::nanoTime);

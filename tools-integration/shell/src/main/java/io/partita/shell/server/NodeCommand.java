@@ -30,6 +30,7 @@ import io.partita.shell.options.ClusterContact;
 import io.partita.shell.options.RoleOption;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -355,13 +356,16 @@ public final class NodeCommand extends EngineCommand {
         CredentialsFile folder = credentials();
         return folder == null
                 ? ClusterSecret.none()
-                : ClusterSecret.of(() -> {
-                    try {
-                        return folder.createKey().clusterSecret();
-                    } catch (IOException | IdentityException failure) {
-                        throw new StoreException(ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure);
-                    }
-                });
+                : ClusterSecret.of(
+                        () -> {
+                            try {
+                                return folder.createKey().clusterSecret();
+                            } catch (IOException | IdentityException failure) {
+                                throw new StoreException(
+                                        ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure);
+                            }
+                        },
+                        new SecureRandom());
     }
 
     private SplitPolicy splits() {

@@ -23,7 +23,8 @@ final class Election implements AutoCloseable {
                 shifted(options.address(), 1),
                 shifted(options.listen(), 1),
                 ConsensusOptions.DEFAULT,
-                PeerChecks.NONE);
+                PeerChecks.NONE,
+                System::nanoTime);
         try {
             this.group = host.open(
                     0,

@@ -49,5 +49,10 @@ public final class NewFileWatch implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
+        try {
+            OwnerAccess.closeFiles(directory);
+        } catch (IOException | UncheckedIOException gone) {
+            LOG.log(Level.DEBUG, "the last files of {0} keep their mode: {1}", directory, gone);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -63,6 +64,9 @@ public final class OwnerAccess {
     public static Writer newWriter(Path file) throws IOException {
         FileChannel channel =
                 open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            closeFile(file);
+        }
         return new BufferedWriter(Channels.newWriter(channel, StandardCharsets.UTF_8));
     }
 

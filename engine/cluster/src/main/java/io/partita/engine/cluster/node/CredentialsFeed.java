@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 /** Gives the credentials of a cluster to the server in front of a node. Safe for any number of threads. */
 public final class CredentialsFeed {
     private final ClusterView view;
-    private final Admission admission;
+    private final NodeAdmission admission;
     private volatile Consumer<SealedCredentials> check = proposed -> {};
     private volatile Runnable adoption = () -> {};
 
-    CredentialsFeed(ClusterView view, Admission admission) {
+    CredentialsFeed(ClusterView view, NodeAdmission admission) {
         this.admission = admission;
         this.view = view;
     }

@@ -30,7 +30,7 @@ final class Enrollment {
     private final List<HostAndPort> founders;
     private final NodeRegistration registration;
     private final ClusterView view;
-    private final Admission admission;
+    private final NodeAdmission admission;
     private final Randomness random;
     private final Consumer<StoreException> onRefused;
     private final long incarnation;
@@ -45,7 +45,7 @@ final class Enrollment {
             List<HostAndPort> founders,
             NodeOptions options,
             ClusterView view,
-            Admission admission,
+            NodeAdmission admission,
             Randomness random,
             Consumer<StoreException> onRefused) {
         this.identity = identity;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * <pre>
  * NODE      whose it is, and what tells it from all other directories
  * CLUSTER   the id of the cluster that the process has become a node of
- * USERS     whether the node admits only peers that have the key of the users: see {@link Admission}
+ * USERS     whether the node admits only peers that have the key of the users: see {@link NodeAdmission}
  * STARTS    how often a process has been started here
  * sets/     what its replicas keep
  * </pre>
@@ -138,7 +138,7 @@ final class NodeDirectory {
         return disk.read(path.resolve(CLUSTER)) != null;
     }
 
-    /** What {@link Admission} has noted, or the empty text. */
+    /** What {@link NodeAdmission} has noted, or the empty text. */
     String users() {
         return Objects.requireNonNullElse(disk.read(path.resolve(USERS)), "").strip();
     }

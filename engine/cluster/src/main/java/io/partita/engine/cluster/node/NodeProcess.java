@@ -102,7 +102,7 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterView view;
     private final FeatureUpgrade upgrade;
     private final UsageWatch usage;
-    private final Admission admission;
+    private final NodeAdmission admission;
     private final CredentialsFeed credentials;
     private final CatalogChanges changes;
     private final BackedUpStore store;
@@ -138,7 +138,7 @@ public final class NodeProcess implements AutoCloseable {
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
         this.upgrade = new FeatureUpgrade(view, client, directory, hosted, refusal::complete);
-        this.admission = new Admission(options.messaging().secret(), directory, view);
+        this.admission = new NodeAdmission(options.messaging().secret(), directory, view);
         this.credentials = new CredentialsFeed(view, admission);
         CatalogSource served = new ServedCatalog(view, admission, scheduler);
         this.changes = new AdoptedChanges(

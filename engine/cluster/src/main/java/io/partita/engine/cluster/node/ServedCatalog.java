@@ -14,7 +14,7 @@ import java.time.Duration;
  * The catalog for the work of clients. It knows no table until the cluster has reached {@link FeatureLevel#OLDEST_PEER}. So every request
  * asks for a fresh catalog, which waits some seconds for that level and then fails with UNAVAILABLE.
  */
-record ServedCatalog(ClusterView view, Admission admission, Waiting waiting) implements CatalogSource {
+record ServedCatalog(ClusterView view, NodeAdmission admission, Waiting waiting) implements CatalogSource {
     static final String OBSTACLE = "the cluster has the data of a release before " + OldestPeer.RELEASE
             + ", and upgrades it when all its nodes have started";
 

@@ -1,7 +1,6 @@
 package io.partita.engine.cluster.node;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.netty.channel.ChannelFuture;
 import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
@@ -40,7 +39,8 @@ final class SystemEnvironment {
                 NodeIdentity.peer(identity.address()),
                 NodeIdentity.peer(listen),
                 options.consensus(),
-                checks(options.messaging())));
+                checks(options.messaging()),
+                NodeClock.SYSTEM.nanoTime()));
         NodeNetwork network = opened.add(new SocketNetwork(listen, options.messaging()));
         return new NodeEnvironment(
                 network,
@@ -56,11 +56,7 @@ final class SystemEnvironment {
         ClusterSecret secret = options.secret();
         return options.tls() != null
                 ? PeerChecks.NONE
-                : new PeerChecks(
-                        () -> List.of(secret.accepting(channel -> {
-                            ChannelFuture unused = channel.close();
-                        })),
-                        () -> List.of(secret.connecting()));
+                : new PeerChecks(() -> List.of(secret.accepting()), () -> List.of(secret.connecting()));
     }
 
     private static double processorLoad() {

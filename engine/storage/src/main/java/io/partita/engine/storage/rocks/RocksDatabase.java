@@ -288,8 +288,8 @@ final class RocksDatabase implements AutoCloseable {
     @Override
     public void close() {
         reclaimer.close();
-        files.close();
         database.close();
+        files.close();
         owned.forEach(RocksObject::close);
     }
 }

@@ -70,6 +70,12 @@ class InterruptedMigrationsTest {
     private static final Behaviour OF_DRIVER = (request, service) -> service.apply(
             new Request(request.target(), request.headers() + "\r\nUser-Agent: test partita", request.body()));
 
+    /** Locks do not follow the virtual clock. So a client that has waited out a lease is not shown the heartbeat of the silent draft. */
+    private static final Behaviour AFTER_LEASES =
+            (request, service) -> request.operation().contains("Lock")
+                    ? Answer.error(400, "AccessDeniedException")
+                    : OF_DRIVER.answer(request, service);
+
     private static final Behaviour HONEST = (request, service) -> service.apply(request);
 
     @ParameterizedTest
@@ -236,7 +242,7 @@ class InterruptedMigrationsTest {
                         step,
                         dies
                                 ? () -> isDead.set(true)
-                                : () -> meanwhile.add(world.behind(OF_DRIVER, () -> survey(other))));
+                                : () -> meanwhile.add(world.behind(AFTER_LEASES, () -> survey(other))));
                 // Locks end with the connection of a process, and do not follow the virtual clock.
                 Behaviour gateway = (request, service) -> request.operation().contains("Lock")
                         ? service.apply(request)

@@ -11,7 +11,7 @@ import io.partita.engine.partitions.metadata.FeatureLevel;
  * requires the secret from its start. Any other does once the cluster keeps the users and all its nodes can prove it. The directory remembers
  * that for the next start. Safe for any number of threads.
  */
-final class Admission {
+final class NodeAdmission {
     private static final String REQUIRED = "required";
     private static final String FOUNDER = "required since the founding";
 
@@ -22,7 +22,7 @@ final class Admission {
     private volatile boolean serves;
 
     /** @throws StoreException ACCESS_DENIED if the node has no users, and its cluster has */
-    Admission(ClusterSecret secret, NodeDirectory directory, ClusterView view) {
+    NodeAdmission(ClusterSecret secret, NodeDirectory directory, ClusterView view) {
         this.secret = secret;
         this.directory = directory;
         this.view = view;
