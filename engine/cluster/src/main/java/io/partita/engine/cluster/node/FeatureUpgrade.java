@@ -79,8 +79,10 @@ final class FeatureUpgrade {
         if (view.hasPeerLevel()) {
             directory.raiseVersion();
         }
-        if (state.featureLevel() < FeatureLevel.CURRENT && isFormed && (view.leads() || !isAmongPeers())) {
-            int level = commonLevel(state);
+        // Only users need the current level, so a cluster without them can still go back.
+        int wanted = state.credentials().exist() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER;
+        if (state.featureLevel() < wanted && isFormed && (view.leads() || !isAmongPeers())) {
+            int level = Math.min(wanted, commonLevel(state));
             directory.raiseVersion();
             haveAllAnswered = true;
             if (level > state.featureLevel() && leadsEmptyLedger()) {

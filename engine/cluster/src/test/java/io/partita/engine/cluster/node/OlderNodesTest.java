@@ -61,7 +61,7 @@ class OlderNodesTest {
     void aNewClusterHasTheCurrentLevelAndRefusesAnOlderNodeByName() throws Exception {
         NodeProcess first = start("a", founder);
         Eventually.holds(() -> assertThat(first.obstacle()).isNull());
-        Eventually.holds(() -> assertThat(first.state().featureLevel()).isEqualTo(FeatureLevel.CURRENT));
+        Eventually.holds(() -> assertThat(first.state().featureLevel()).isEqualTo(FeatureLevel.OLDEST_PEER));
 
         reportingTooOld.add("b");
         assertThat(refusalOf(start("b", address())))
@@ -94,7 +94,7 @@ class OlderNodesTest {
         Eventually.holds(() -> assertThat(restarted.obstacle()).isEqualTo(ServedCatalog.OBSTACLE));
         start("b", other);
         Eventually.holds(() -> assertThat(restarted.obstacle()).isNull());
-        Eventually.holds(() -> assertThat(restarted.state().featureLevel()).isEqualTo(FeatureLevel.CURRENT));
+        Eventually.holds(() -> assertThat(restarted.state().featureLevel()).isEqualTo(FeatureLevel.OLDEST_PEER));
         restarted.store().createTable(notes);
         assertThat(restarted.store().listTables()).containsExactly("notes");
     }
