@@ -199,6 +199,8 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/partita.jsa</argument>
+                <!-- A thread that still loads classes can crash the JVM while that writes the archive. -->
+                <argument>-Dpartita.warmUp=false</argument>
                 <argument>-jar</argument>
                 <argument>${project.build.directory}/partita.jar</argument>
                 <argument>sql</argument>
