@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Agreement {
     private static final Duration GLANCE = Duration.ofMillis(100);
     private static final int MOST_GLANCES = 1_200;
+    private static final int LATE_MOVES = 10;
     private static final byte[] START = {};
 
     private final WorldCluster cluster;
@@ -135,6 +136,11 @@ final class Agreement {
     void checkReplicas() {
         for (SimulatedSet set : cluster.sets()) {
             awaitSettled(set);
+            // While a set was awaited, the balancer may have begun another move, whose copies are no leftovers.
+            for (int move = 0; move < LATE_MOVES && !isMapAtRest(set); move++) {
+                await();
+                awaitSettled(set);
+            }
             List<String> first = null;
             for (Replica replica : set.replicas()) {
                 checkHosted(replica);
