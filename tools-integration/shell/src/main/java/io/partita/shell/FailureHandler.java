@@ -2,6 +2,7 @@ package io.partita.shell;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.error.Printable;
+import io.partita.shell.session.UrlSecrets;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +20,7 @@ final class FailureHandler implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult arguments) {
         PrintWriter errors = command.getErr();
-        errors.println("partita: " + Printable.lines(text(failure)));
+        errors.println("partita: " + Printable.lines(UrlSecrets.masked(text(failure))));
         errors.flush();
         return failure instanceof ConnectionFailedException ? ExitCode.NO_CONNECTION : ExitCode.FAILED;
     }

@@ -1,6 +1,7 @@
 package io.partita.shell;
 
 import io.partita.jdbc.error.Printable;
+import io.partita.shell.session.UrlSecrets;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -13,7 +14,8 @@ final class UsageFailures implements IParameterExceptionHandler {
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         PrintWriter errors = command.getErr();
-        errors.println(command.getColorScheme().errorText(Printable.lines(String.valueOf(failure.getMessage()))));
+        errors.println(command.getColorScheme()
+                .errorText(Printable.lines(UrlSecrets.masked(String.valueOf(failure.getMessage())))));
         UnmatchedArgumentException.printSuggestions(failure, errors);
         errors.println("For usage and options: " + command.getCommandSpec().qualifiedName() + " --help");
         return command.getCommandSpec().exitCodeOnInvalidInput();

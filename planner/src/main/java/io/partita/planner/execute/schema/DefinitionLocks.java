@@ -48,16 +48,15 @@ public final class DefinitionLocks implements AutoCloseable {
         if (!catalog.capabilities().hasGate()) {
             return false;
         }
-        List<Lock> names =
-                NameLocks.of(plan, used, catalog).stream().filter(asked::add).toList();
+        NameLocks all = new NameLocks(plan, used, catalog);
+        List<Lock> names = all.locks().filter(asked::add).toList();
         if (names.isEmpty()) {
             return false;
         }
         try {
             plan.steps().forEach(this::lockTables);
             // A client of a server may have an older copy of a type, or of the tables that use it.
-            if (owner().lockNames(names, execution)
-                    || (!catalog.watch().isInProcess() && !names.stream().allMatch(Lock::isOfName))) {
+            if (owner().lockNames(names, execution) || (!catalog.watch().isInProcess() && all.hasType())) {
                 catalog.invalidateAll();
             }
             return true;

@@ -1,19 +1,15 @@
 package io.partita.planner.execute.schema;
 
 import com.google.common.collect.Sets;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.system.StoredNames;
-import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SchemaObject;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.dependency.TableEdges;
 import io.partita.planner.model.plan.Plan;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -22,28 +18,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The names that a definition makes, drops or uses. Tables, views, indexes and sequences share theirs, in any letter case. */
+/** The names that a definition makes, drops or uses. Tables, views, indexes, sequences and types share theirs, in any letter case. */
 final class NameLocks {
-    private final SortedMap<String, LockMode> relations = new TreeMap<>();
-    private final SortedMap<String, LockMode> types = new TreeMap<>();
+    private final SortedMap<String, LockMode> modes = new TreeMap<>();
     private final SqlCatalog catalog;
+    private boolean hasType;
 
-    private NameLocks(SqlCatalog catalog) {
+    NameLocks(Plan.Defining plan, UsedDefinitions used, SqlCatalog catalog) {
         this.catalog = catalog;
+        plan.steps().forEach(step -> add(step, used));
     }
 
     /** Their locks, in the same order for all statements. */
-    static List<Lock> of(Plan.Defining plan, UsedDefinitions used, SqlCatalog catalog) {
-        NameLocks names = new NameLocks(catalog);
-        plan.steps().forEach(step -> names.add(step, used));
-        return Stream.concat(
-                        names.types.entrySet().stream()
-                                .map(type -> new Lock(
-                                        SystemTable.TYPES.tableName(),
-                                        PrimaryKey.of(AttributeValue.of(type.getKey())),
-                                        type.getValue())),
-                        names.relations.entrySet().stream().map(name -> Lock.ofName(name.getKey(), name.getValue())))
-                .toList();
+    Stream<Lock> locks() {
+        return modes.entrySet().stream().map(name -> Lock.ofName(name.getKey(), name.getValue()));
+    }
+
+    /** Whether an enum or a domain is among them. */
+    boolean hasType() {
+        return hasType;
     }
 
     private void add(Plan.Defining step, UsedDefinitions used) {
@@ -77,9 +70,10 @@ final class NameLocks {
         } else if (step instanceof Plan.DroppingSequence dropping) {
             define(dropping.sequence());
         } else if (step instanceof Plan.ChangingType changing) {
+            hasType = true;
             Stream.of(changing.before(), changing.after())
                     .filter(Objects::nonNull)
-                    .forEach(type -> types.put(type.name(), LockMode.FOR_UPDATE));
+                    .forEach(type -> define(type.name()));
         }
     }
 
@@ -108,14 +102,11 @@ final class NameLocks {
     }
 
     private void define(String name) {
-        relations.put(name.toLowerCase(Locale.ROOT), LockMode.FOR_UPDATE);
+        modes.put(name.toLowerCase(Locale.ROOT), LockMode.FOR_UPDATE);
     }
 
     private void use(SchemaObject object) {
-        if (object.kind() == SchemaObject.Kind.TYPE) {
-            types.putIfAbsent(object.name(), LockMode.FOR_SHARE);
-        } else {
-            relations.putIfAbsent(object.name().toLowerCase(Locale.ROOT), LockMode.FOR_SHARE);
-        }
+        hasType |= object.kind() == SchemaObject.Kind.TYPE;
+        modes.putIfAbsent(object.name().toLowerCase(Locale.ROOT), LockMode.FOR_SHARE);
     }
 }

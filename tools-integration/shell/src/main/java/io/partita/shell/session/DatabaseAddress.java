@@ -96,7 +96,9 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
     /** Without its properties and a user before the host, which may hold a password. */
     @Override
     public String toString() {
-        return url.replaceFirst("(?s)^([^?]*?//)[^=]*@", "$1…@").replaceFirst("(?s)(\\?|;\\w+=).*", "");
+        return UrlSecrets.masked(url)
+                .replaceFirst("(?s)^([^?]*?//)[^=]*@", "$1…@")
+                .replaceFirst("(?s)(\\?|;\\w+=).*", "");
     }
 
     /** The settings of a connection to it, from the URL and the properties. */

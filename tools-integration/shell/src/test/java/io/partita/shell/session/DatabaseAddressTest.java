@@ -76,7 +76,8 @@ class DatabaseAddressTest {
                 "dynamodb://KEY:secret@eu-central-1",
                 "//host:8000?password=secret@x",
                 "//host:8000;user=a;password=secret",
-                "//KEY:secret?x@host:8000"
+                "//KEY:secret?x@host:8000",
+                "//KEY:secret=@host:8000"
             })
     void showsNoSecret(String written) {
         assertThat(DatabaseAddress.of(written, Map.of()).toString())

@@ -34,9 +34,9 @@ public record Lock(
         this(table, key, mode, null);
     }
 
-    /** The lock of a name that a definition makes, drops or uses. */
+    /** The kept lock of a name that a definition makes, drops or uses. */
     public static Lock ofName(String name, LockMode mode) {
-        return new Lock(NAMES, PrimaryKey.of(AttributeValue.of(name)), mode);
+        return new Lock(NAMES, PrimaryKey.of(AttributeValue.of(name)), mode, NAMES + "/" + name);
     }
 
     /** Whether this is the lock of a name, under any prefix. */
@@ -44,9 +44,9 @@ public record Lock(
         return key != null && table.endsWith(NAMES);
     }
 
-    /** The lock that a draft has as long as it lives. Its key has two parts, so it meets no name. */
+    /** The kept lock that a draft has as long as it lives. Its key has two parts, so it meets no name. */
     public static Lock ofDraft(String id, LockMode mode) {
-        return new Lock(NAMES, new PrimaryKey(AttributeValue.of(id), AttributeValue.of(id)), mode);
+        return new Lock(NAMES, new PrimaryKey(AttributeValue.of(id), AttributeValue.of(id)), mode, NAMES + "/" + id);
     }
 
     public boolean isOfDraft() {

@@ -66,7 +66,7 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
         return user == null
                 || Stream.of(Action.CREATE_TABLE, Action.UPDATE_TABLE, Action.DELETE_TABLE)
                         .anyMatch(user::allowsSomewhere)
-                || Stream.of(SystemTable.VIEWS, SystemTable.SEQUENCES)
+                || Stream.of(SystemTable.VIEWS, SystemTable.SEQUENCES, SystemTable.TYPES)
                         .anyMatch(table -> permission.grant(
                                         Access.of(Action.PUT_ITEM, resources.table(prefix + table.tableName())))
                                 != Grant.NO_ITEMS);

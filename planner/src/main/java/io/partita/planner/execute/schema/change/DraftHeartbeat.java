@@ -45,7 +45,7 @@ public final class DraftHeartbeat implements AutoCloseable {
         return id + SEPARATOR + leases++;
     }
 
-    /** Whether a change belongs to a draft that is alive. */
+    /** Whether a change belongs to a draft that is alive, or that may still reclaim its lock from a new leader. */
     public static boolean keeps(PendingChange change, ItemStore store, String prefix) {
         int end = change.owner().indexOf(SEPARATOR);
         if (end < 0 || change.renewed() == PendingChange.RELEASED) {
@@ -55,9 +55,10 @@ public final class DraftHeartbeat implements AutoCloseable {
                 .on(prefix + Lock.NAMES);
         try {
             // All who ask share this owner. A lock that it gets is that of a dead draft, and ends with its lease.
-            return store.lock(new LockRequest(LockRequest.Step.TRY, change.owner(), List.of(lock), List.of()))
-                            .obstacle()
-                    == LockAnswer.Obstacle.TAKEN;
+            LockAnswer.Obstacle obstacle = store.lock(
+                            new LockRequest(LockRequest.Step.TRY, change.owner(), List.of(lock), List.of()))
+                    .obstacle();
+            return obstacle == LockAnswer.Obstacle.TAKEN || obstacle == LockAnswer.Obstacle.RECOVERING;
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.NOT_SUPPORTED && failure.code() != ErrorCode.ACCESS_DENIED) {
                 throw failure;

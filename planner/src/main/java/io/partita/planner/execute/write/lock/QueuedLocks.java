@@ -186,7 +186,12 @@ final class QueuedLocks {
         if (isClosed) {
             table.forget(renewal);
         }
-        table.createIfMissing();
+    }
+
+    boolean hasKept() {
+        synchronized (kept) {
+            return !kept.isEmpty();
+        }
     }
 
     /** Returns whether it has held its kept locks without a gap, and starts their lease again. */

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time takes locks; any thread may release or end them.
  */
 public final class TransactionLocks implements AutoCloseable, SessionObserver.LockHolder {
+    private final RowLocks table;
     private final ItemStore store;
     private final QueuedLocks queues;
     private final LockOwner items;
@@ -57,7 +58,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     private final Set<Lock> undoable = ConcurrentHashMap.newKeySet();
     private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
 
-    /** The locks of whole tables and of names, which the commit checks. */
+    /** The locks of whole tables, which the commit checks. */
     private final Set<Lock> checked = ConcurrentHashMap.newKeySet();
 
     /** The locks of tables that the store does not offer to this user. */
@@ -82,6 +83,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         // Others can read the id in an item. Both ids sort alike, so both searches for a deadlock choose the same
         // victim.
         this.queues = new QueuedLocks(table, id + tokens.get(), this::describe);
+        this.table = table;
         this.store = table.store();
         this.pause = pause;
         this.names = names;
@@ -185,7 +187,13 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         try {
             Obstacle obstacle = queues.take(missing, waiting, onTaken, onLongWait);
             if (obstacle == Obstacle.DEADLOCK) {
-                throw giveWay();
+                String awaited = missing.stream()
+                        .filter(lock -> !undoable.contains(lock) && !recorded.contains(lock))
+                        .findFirst()
+                        .map(lock -> ". It waited for " + describe(lock))
+                        .orElse("");
+                QueryException deadlock = giveWay();
+                throw deadlock.reworded(deadlock.getMessage() + awaited);
             }
             return obstacle;
         } catch (StoreException failure) {
@@ -209,9 +217,14 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         return false;
     }
 
-    private synchronized void note(Lock lock) {
-        if (undoable.add(lock)) {
-            order.add(lock);
+    private void note(Lock lock) {
+        synchronized (this) {
+            if (undoable.add(lock)) {
+                order.add(lock);
+            }
+        }
+        if (lock.isKept()) {
+            queues.keep(lock);
         }
     }
 
@@ -291,6 +304,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     private void noteRecorded(Lock lock) {
         if (recorded.add(lock) && lock.isKept()) {
             queues.keep(lock);
+            table.createIfMissing();
         }
     }
 
@@ -412,13 +426,8 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     public boolean lockNames(List<Lock> locks, Execution execution) {
         boolean hasWaited =
                 !execution.apply(() -> lockIfOffered(locks, new Contention(pause, execution, Duration.ZERO)));
-        for (Lock lock : locks) {
-            if (hasWaited) {
-                lockIfAllowed(lock, execution);
-            }
-            if (undoable.contains(lock)) {
-                checked.add(lock);
-            }
+        if (hasWaited) {
+            locks.forEach(lock -> lockIfAllowed(lock, execution));
         }
         return hasWaited;
     }
@@ -474,11 +483,11 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
-    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one, or that of a table or a name. */
+    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one, or that of a table. */
     public void checkBeforeCommit() {
         requireOpen();
         try {
-            if (!kept.isEmpty() && !queues.confirm(new Contention(pause, Execution.of(SessionOptions.DEFAULT)))) {
+            if (queues.hasKept() && !queues.confirm(new Contention(pause, Execution.of(SessionOptions.DEFAULT)))) {
                 throw LockOwner.lost("a lock of the transaction has expired");
             }
             Lock lost = queues.findLost(List.copyOf(checked));
@@ -492,10 +501,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
 
     /** The tables that it has locked as a whole. */
     public Set<String> tables() {
-        return checked.stream()
-                .filter(lock -> lock.key() == null)
-                .map(Lock::table)
-                .collect(Collectors.toSet());
+        return checked.stream().map(Lock::table).collect(Collectors.toSet());
     }
 
     private static boolean isAdvisory(Lock lock) {

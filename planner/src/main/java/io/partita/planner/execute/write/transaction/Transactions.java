@@ -55,8 +55,9 @@ public record Transactions(
     private String name(Lock lock) {
         if (lock.key() == null) {
             return "the table \"" + lock.table() + '"';
-        } else if (lock.isOfName() || lock.table().equals(SystemTable.TYPES.tableName())) {
-            return "the name \"" + ((AttributeValue.StringValue) lock.key().partition()).value() + '"';
+        } else if (lock.key().partition() instanceof AttributeValue.StringValue name
+                && lock.table().equals(Lock.NAMES)) {
+            return "the name \"" + name.value() + '"';
         }
         return SystemTable.isCompanion(lock.table())
                 ? "a unique value that the statement needs"

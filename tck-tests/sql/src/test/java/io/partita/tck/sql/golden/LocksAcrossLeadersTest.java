@@ -62,4 +62,22 @@ class LocksAcrossLeadersTest extends TwoConnections {
             run(one, "UPDATE rooms SET n = 7 WHERE id = 1", "COMMIT");
         });
     }
+
+    @Test
+    void aMigrationKeepsItsNames() throws Exception {
+        run(
+                one,
+                "BEGIN",
+                "CREATE VIEW lobby AS SELECT 1 AS id",
+                "CREATE TYPE floor AS ENUM ('ground')",
+                "ALTER TABLE rooms ADD beds INT");
+        run(other, "SET lock_timeout = '200ms'");
+        for (int node = 0; node < 3; node++) {
+            cluster.deposeLeaders(node);
+            assertFails("55P03", other, "CREATE TABLE lobby (id INT PRIMARY KEY)");
+            assertFails("55P03", other, "CREATE TYPE floor AS ENUM ('first')");
+        }
+        run(one, "COMMIT");
+        assertThat(number(other, "SELECT id FROM lobby")).isOne();
+    }
 }
