@@ -18,6 +18,14 @@ final class RaftSettings {
 
     private static final int THROTTLE_CYCLES_PER_SECOND = 10;
 
+    /** Each group has such a pool for the answers to its votes and snapshots, and never ends the first third of its threads. */
+    private static final int ANSWER_THREADS = 9;
+
+    static {
+        // Each thread that has ever sent entries would keep up to 256 of their buffers, whatever their size.
+        System.setProperty("jraft.recyclers.maxCapacityPerThread", "0");
+    }
+
     private RaftSettings() {}
 
     /** @param founders the members of a group that is new */
@@ -40,6 +48,7 @@ final class RaftSettings {
         settings.setSharedVoteTimer(true);
         settings.setSharedStepDownTimer(true);
         settings.setSharedTimerPool(true);
+        settings.setRpcProcessorThreadPoolSize(ANSWER_THREADS);
         return settings;
     }
 
