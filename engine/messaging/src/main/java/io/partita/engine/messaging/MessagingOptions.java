@@ -1,6 +1,8 @@
 package io.partita.engine.messaging;
 
+import io.netty.channel.ChannelHandler;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,5 +46,15 @@ public record MessagingOptions(
 
     public MessagingOptions withSecret(ClusterSecret newSecret) {
         return new MessagingOptions(cluster, limits, times, tls, newSecret);
+    }
+
+    /** The handlers that come first in an incoming connection of another transport. Certificates need none. */
+    public List<ChannelHandler> acceptingChecks() {
+        return tls == null ? List.of(secret.accepting()) : List.of();
+    }
+
+    /** The same for an outgoing connection. */
+    public List<ChannelHandler> connectingChecks() {
+        return tls == null ? List.of(secret.connecting()) : List.of();
     }
 }

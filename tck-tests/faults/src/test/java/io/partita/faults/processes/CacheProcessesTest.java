@@ -39,6 +39,7 @@ final class CacheProcessesTest {
     private final List<ServingProcess> caches = new ArrayList<>();
     private ServingProcess server;
     private String admin;
+    private List<String> members;
 
     @BeforeEach
     void start() throws Exception {
@@ -48,7 +49,7 @@ final class CacheProcessesTest {
                 .start(QUICK)
                 .awaitReady();
         SqlRows.of(server.url(), "CREATE TABLE counts (id INT PRIMARY KEY, n INT)");
-        List<String> members = Stream.generate(() -> "127.0.0.1:" + FreePorts.consecutive(2))
+        members = Stream.generate(() -> "127.0.0.1:" + FreePorts.consecutive(2))
                 .limit(3)
                 .toList();
         for (String member : members) {
@@ -142,15 +143,39 @@ final class CacheProcessesTest {
                    "Condition": {"ForAllValues:StringEquals": {"dynamodb:LeadingKeys": ["1"]}}}]}
                 """);
         TestUsers.run(directory.resolve("users"), "policy", "put", "first", policy.toString());
-        String limited = cache.url() + "?" + TestUsers.create(directory.resolve("users"), "ben", "first");
+        String limited = cache.url() + "?" + TestUsers.create(directory.resolve("users"), "ben", "first")
+                + "&consistentReads=false";
         Eventually.holds(() -> assertThatCode(() -> SqlRows.of(limited, "SELECT n FROM counts WHERE id = 1"))
                 .doesNotThrowAnyException());
         Eventually.holds(() -> {
             double hits = cache.metric("partita_cache_hits_total");
-            SqlRows.of(cache.url() + admin, "SELECT n FROM counts WHERE id = 2");
+            SqlRows.of(cache.url() + admin + "&consistentReads=false", "SELECT n FROM counts WHERE id = 2");
             assertThat(cache.metric("partita_cache_hits_total")).isGreaterThan(hits);
             assertThatThrownBy(() -> SqlRows.of(limited, "SELECT n FROM counts WHERE id = 2"))
                     .hasMessageContaining("not authorized");
         });
+    }
+
+    @Test
+    void aNodeWithoutTheKeyStaysOutOfTheGroup() throws Exception {
+        caches.get(0).close();
+        Path log = directory.resolve("stranger.log");
+        try (ServingProcess stranger = new ServingProcess(
+                        FreePorts.one(),
+                        log,
+                        List.of(
+                                "cache",
+                                "--upstream=" + server.url(),
+                                "--no-auth",
+                                "--listen=" + members.get(0),
+                                "--join=" + String.join(",", members)))
+                .start(QUICK, "-Djava.io.tmpdir=" + directory)) {
+            Eventually.holds(() -> assertThat(log).content().contains("answers the DynamoDB protocol"));
+
+            assertThatThrownBy(() -> SqlRows.of(stranger.url() + "?retries=0", "INSERT INTO counts VALUES (1, 1)"))
+                    .isInstanceOf(SQLException.class);
+            assertThat(SqlRows.of(server.url(), "SELECT n FROM counts WHERE id = 1"))
+                    .isEmpty();
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.engine.cluster.node.SecuredNetwork;
+import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.server.ServerOptions;
 import io.partita.shell.options.AddressOption;
@@ -187,13 +188,17 @@ public final class CacheCommand extends ServingCommand {
         if (data == null) {
             closeAtStop(() -> TemporaryDirectory.remove(directory));
         }
+        ClusterSecret secret = secret();
+        if (secret.exists() && certificates.certificates() == null) {
+            secret.require();
+        }
         return new GroupOptions(
                 address(),
                 listen,
                 join,
                 directory.resolve("group"),
                 SecuredNetwork.secure(
-                        MessagingOptions.of(GroupOptions.NAME),
+                        MessagingOptions.of(GroupOptions.NAME).withSecret(secret),
                         certificates.certificates(),
                         directory.resolve("transport.p12")));
     }

@@ -1,7 +1,5 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.metrics.NodeMetrics;
@@ -12,7 +10,6 @@ import io.partita.engine.cluster.node.NodeOptions.Part;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.consensus.LeaseReads;
-import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;
@@ -21,7 +18,6 @@ import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.server.identity.CredentialsFile;
-import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.protocol.RouterAddress;
 import io.partita.shell.options.AddressOption;
@@ -30,7 +26,6 @@ import io.partita.shell.options.ClusterContact;
 import io.partita.shell.options.RoleOption;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -349,23 +344,6 @@ public final class NodeCommand extends EngineCommand {
         new NodeMetrics(started, metrics()).register();
         started.refusal().onEnd(() -> stopBecause(started.refusal().get()));
         return started.store();
-    }
-
-    /** The node asks for it after it has accepted its directory, so no key is written into a foreign one. */
-    private ClusterSecret secret() throws IOException {
-        CredentialsFile folder = credentials();
-        return folder == null
-                ? ClusterSecret.none()
-                : ClusterSecret.of(
-                        () -> {
-                            try {
-                                return folder.createKey().clusterSecret();
-                            } catch (IOException | IdentityException failure) {
-                                throw new StoreException(
-                                        ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure);
-                            }
-                        },
-                        new SecureRandom());
     }
 
     private SplitPolicy splits() {

@@ -3,8 +3,10 @@ package io.partita.shell.server;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.messaging.ClusterSecret;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.CredentialsRefresh;
@@ -32,6 +34,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -321,6 +324,23 @@ abstract class ServingCommand implements Callable<Integer> {
     /** The users of this process, or null if it admits all clients. */
     final @Nullable CredentialsFile credentials() throws IOException {
         return users.isWithoutAuthentication() ? null : users.file(data());
+    }
+
+    /** What this process proves to its peers. A node reads it after it has accepted its directory, so no key is written into a foreign one. */
+    final ClusterSecret secret() throws IOException {
+        CredentialsFile folder = credentials();
+        return folder == null
+                ? ClusterSecret.none()
+                : ClusterSecret.of(
+                        () -> {
+                            try {
+                                return folder.createKey().clusterSecret();
+                            } catch (IOException | IdentityException failure) {
+                                throw new StoreException(
+                                        ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure);
+                            }
+                        },
+                        new SecureRandom());
     }
 
     /** What keeps the users current if it runs every second. */

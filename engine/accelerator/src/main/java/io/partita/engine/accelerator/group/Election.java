@@ -23,7 +23,7 @@ final class Election implements AutoCloseable {
                 shifted(options.address(), 1),
                 shifted(options.listen(), 1),
                 ConsensusOptions.DEFAULT,
-                PeerChecks.NONE,
+                new PeerChecks(options.messaging()::acceptingChecks, options.messaging()::connectingChecks),
                 System::nanoTime);
         try {
             this.group = host.open(

@@ -14,11 +14,8 @@ import io.partita.engine.cluster.environment.ThreadScheduler;
 import io.partita.engine.consensus.Consensus;
 import io.partita.engine.consensus.PeerChecks;
 import io.partita.engine.consensus.RaftHost;
-import io.partita.engine.messaging.ClusterSecret;
-import io.partita.engine.messaging.MessagingOptions;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Puts together the environment of a node on a real machine: sockets, JRaft, threads and files. */
 final class SystemEnvironment {
@@ -39,7 +36,7 @@ final class SystemEnvironment {
                 NodeIdentity.peer(identity.address()),
                 NodeIdentity.peer(listen),
                 options.consensus(),
-                checks(options.messaging()),
+                new PeerChecks(options.messaging()::acceptingChecks, options.messaging()::connectingChecks),
                 NodeClock.SYSTEM.nanoTime()));
         NodeNetwork network = opened.add(new SocketNetwork(listen, options.messaging()));
         return new NodeEnvironment(
@@ -50,13 +47,6 @@ final class SystemEnvironment {
                 disk,
                 random,
                 SystemEnvironment::processorLoad);
-    }
-
-    private static PeerChecks checks(MessagingOptions options) {
-        ClusterSecret secret = options.secret();
-        return options.tls() != null
-                ? PeerChecks.NONE
-                : new PeerChecks(() -> List.of(secret.accepting()), () -> List.of(secret.connecting()));
     }
 
     private static double processorLoad() {
