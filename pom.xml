@@ -31,10 +31,17 @@
     <module>engine/cache</module>
     <module>engine/accelerator</module>
     <module>engine/regions</module>
-    <module>planner</module>
-    <module>sessions</module>
+    <module>planner/values</module>
+    <module>planner/catalog</module>
+    <module>planner/plans</module>
+    <module>planner/binder</module>
+    <module>planner/optimizer</module>
+    <module>planner/queries</module>
+    <module>planner/writes</module>
+    <module>planner/statements</module>
+    <module>planner/sessions</module>
     <module>jdbc-driver</module>
-    <module>pgwire</module>
+    <module>tools-integration/pgwire</module>
     <module>tools-integration/flyway</module>
     <module>tools-integration/hibernate</module>
     <module>tools-integration/liquibase</module>
@@ -327,6 +334,59 @@
         <artifactId>partita-engine-remote</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-values</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-catalog</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-catalog</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-plans</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-plans</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-binder</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-optimizer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-queries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-planner-writes</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.partita</groupId>

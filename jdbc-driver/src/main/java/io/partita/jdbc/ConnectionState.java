@@ -9,7 +9,7 @@ import io.partita.jdbc.metadata.ClientInfoName;
 import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.statement.ResultKind;
-import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.values.session.SessionOptions;
 import java.sql.CallableStatement;
 import java.sql.ClientInfoStatus;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package io.partita.jdbc;
 
-import io.partita.planner.PreparedQuery;
-import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.statements.PreparedQuery;
+import io.partita.planner.values.session.Execution.Warning;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

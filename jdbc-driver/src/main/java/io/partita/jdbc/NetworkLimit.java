@@ -1,8 +1,8 @@
 package io.partita.jdbc;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

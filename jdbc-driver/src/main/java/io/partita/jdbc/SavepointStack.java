@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.values.session.SessionOptions;
 import io.partita.session.SessionTransaction;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,13 +1,13 @@
 package io.partita.jdbc;
 
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Isolation;
-import io.partita.planner.model.session.Setting;
-import io.partita.planner.model.session.SettingChange;
+import io.partita.planner.plans.Plan;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
+import io.partita.planner.values.session.Execution;
+import io.partita.planner.values.session.Isolation;
+import io.partita.planner.values.session.Setting;
+import io.partita.planner.values.session.SettingChange;
 import io.partita.session.client.RemoteSession;
 import java.sql.SQLException;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package io.partita.jdbc;
 
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions;
-import io.partita.planner.model.session.Setting;
-import io.partita.planner.model.session.TemporaryView;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.session.SessionOptions;
+import io.partita.planner.values.session.Setting;
+import io.partita.planner.values.session.TemporaryView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.metadata.TableListings;
 import io.partita.jdbc.metadata.TypeListing;
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.planner.model.session.Execution;
+import io.partita.planner.values.session.Execution;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

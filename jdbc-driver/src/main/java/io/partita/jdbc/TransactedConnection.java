@@ -2,8 +2,8 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.session.Isolation;
-import io.partita.planner.model.session.Meaning;
+import io.partita.planner.values.session.Isolation;
+import io.partita.planner.values.session.Meaning;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,8 +1,8 @@
 package io.partita.jdbc;
 
 import io.partita.jdbc.open.StoreTarget;
-import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.write.transaction.Resolution;
+import io.partita.planner.statements.QueryEngine;
+import io.partita.planner.writes.transaction.commit.Resolution;
 import io.partita.session.SessionCommit;
 import java.time.Duration;
 import java.util.LinkedHashMap;

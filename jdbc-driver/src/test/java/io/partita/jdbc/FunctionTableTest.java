@@ -2,9 +2,9 @@ package io.partita.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.planner.model.function.FunctionLibrary;
-import io.partita.planner.model.function.ListedFunction;
-import io.partita.planner.model.function.NamedFunction;
+import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.function.ListedFunction;
+import io.partita.planner.values.function.declaration.NamedFunction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

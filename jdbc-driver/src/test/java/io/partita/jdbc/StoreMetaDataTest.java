@@ -4,9 +4,9 @@ import static io.partita.jdbc.SqlStates.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.planner.model.function.FunctionLibrary;
-import io.partita.planner.model.function.Parameter;
-import io.partita.planner.model.function.Signature;
+import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.function.declaration.Parameter;
+import io.partita.planner.values.function.declaration.Signature;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.jdbc.open.StoreTarget;
-import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.Outcome;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.statements.QueryEngine;
+import io.partita.planner.statements.execute.Outcome;
+import io.partita.planner.values.session.Execution;
+import io.partita.planner.values.session.SessionOptions;
 import io.partita.session.LocalSession;
 import java.sql.SQLException;
 import java.time.Duration;

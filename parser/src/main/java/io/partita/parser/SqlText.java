@@ -1,6 +1,6 @@
 package io.partita.parser;
 
-import io.partita.parser.internal.Words;
+import io.partita.parser.internal.token.Words;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.TypeName;
 import java.util.List;

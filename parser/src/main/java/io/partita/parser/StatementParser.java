@@ -1,10 +1,10 @@
 package io.partita.parser;
 
-import io.partita.parser.internal.BlockReader;
-import io.partita.parser.internal.StatementReader;
-import io.partita.parser.internal.StatementReader.Spelling;
-import io.partita.parser.internal.SyntaxFailure;
-import io.partita.parser.internal.Words;
+import io.partita.parser.internal.block.BlockReader;
+import io.partita.parser.internal.statement.StatementReader;
+import io.partita.parser.internal.statement.StatementReader.Spelling;
+import io.partita.parser.internal.token.SyntaxFailure;
+import io.partita.parser.internal.token.Words;
 import io.partita.parser.script.NestedComments;
 import io.partita.parser.script.ScriptReader;
 import io.partita.parser.syntax.BlockStep;

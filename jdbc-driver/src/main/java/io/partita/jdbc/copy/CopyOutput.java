@@ -2,7 +2,7 @@ package io.partita.jdbc.copy;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.plan.CopyFormat;
+import io.partita.planner.plans.CopyFormat;
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.copy;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.PreparedQuery;
-import io.partita.planner.execute.BatchResult;
+import io.partita.planner.statements.PreparedQuery;
+import io.partita.planner.statements.execute.BatchResult;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

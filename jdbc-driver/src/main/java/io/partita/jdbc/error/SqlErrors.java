@@ -2,12 +2,12 @@ package io.partita.jdbc.error;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
-import io.partita.planner.model.error.HandlerState;
-import io.partita.planner.model.error.PostgresqlState;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.values.error.HandlerState;
+import io.partita.planner.values.error.PostgresqlState;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.session.SessionOptions;
 import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.type.SqlType;
 
 /** The width of a column in a grid, in characters. A declaration makes it narrower than the stored type allows. */
 final class DisplaySize {

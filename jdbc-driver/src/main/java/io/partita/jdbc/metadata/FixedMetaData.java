@@ -1,9 +1,9 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.refusal.SelfWrapper;
-import io.partita.planner.model.function.Theme;
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.values.function.declaration.Theme;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.TypeNames;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.JDBCType;

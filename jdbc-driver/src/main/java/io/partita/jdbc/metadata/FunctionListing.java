@@ -2,11 +2,11 @@ package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.model.function.FunctionLibrary;
-import io.partita.planner.model.function.ListedFunction;
-import io.partita.planner.model.function.NamedFunction;
-import io.partita.planner.model.function.Parameter;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.function.ListedFunction;
+import io.partita.planner.values.function.declaration.NamedFunction;
+import io.partita.planner.values.function.declaration.Parameter;
+import io.partita.planner.values.type.SqlType;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;

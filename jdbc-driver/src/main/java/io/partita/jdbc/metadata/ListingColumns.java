@@ -1,7 +1,7 @@
 package io.partita.jdbc.metadata;
 
-import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.type.ColumnDescription;
+import io.partita.planner.values.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
 

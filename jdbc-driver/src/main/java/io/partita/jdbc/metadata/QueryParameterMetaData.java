@@ -4,7 +4,7 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
-import io.partita.planner.model.type.ParameterDescription;
+import io.partita.planner.values.type.ParameterDescription;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.session.PostgresqlSettings;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.model.expression.PostgresqlText;
-import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.values.implicit.PostgresqlText;
+import io.partita.planner.values.type.ColumnDescription;
+import io.partita.planner.values.type.ValueForm;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.model.type.DeclaredType;
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.values.type.DeclaredType;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.TypeNames;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.partita.jdbc.metadata;
 
-import io.partita.planner.model.function.FunctionLibrary;
-import io.partita.planner.model.function.Theme;
+import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.function.declaration.Theme;
 
 /** Words of the language, in the comma-separated form that tools read for their highlighting and completion. */
 final class WordLists {

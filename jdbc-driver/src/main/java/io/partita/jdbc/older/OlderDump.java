@@ -1,6 +1,6 @@
 package io.partita.jdbc.older;
 
-import io.partita.planner.model.older.OlderStatements;
+import io.partita.planner.catalog.older.OlderStatements;
 import java.util.Optional;
 
 /** What a tool needs to load a dump that a release before 0.7.0 has written. The comments of such a dump do not nest. */

@@ -4,7 +4,7 @@ import io.partita.engine.api.error.EditDistance;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ClientInfoName;
-import io.partita.planner.model.session.RemovedSettings;
+import io.partita.planner.values.session.RemovedSettings;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
 import io.partita.engine.cache.CacheOptions;
-import io.partita.planner.QueryEngine;
+import io.partita.planner.statements.QueryEngine;
 import io.partita.session.client.SessionSource;
 import java.time.Duration;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.planner.QueryEngine;
+import io.partita.planner.statements.QueryEngine;
 import io.partita.session.LocalSession;
 import io.partita.session.SqlSession;
 import io.partita.session.client.RemoteSession;

@@ -5,10 +5,10 @@ import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
 import static org.apache.commons.io.ByteOrderMark.UTF_8;
 
 import io.partita.jdbc.error.SqlErrors;
-import io.partita.planner.model.catalog.ViewScript;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.TemporaryView;
+import io.partita.planner.catalog.table.ViewScript;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
+import io.partita.planner.values.session.TemporaryView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.query.RowCursor;
-import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.queries.RowCursor;
+import io.partita.planner.values.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.partita.jdbc.result;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.execute.query.memory.PackedValues;
+import io.partita.planner.queries.memory.PackedValues;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.queries.RowCursor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
-import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.query.RowCursor;
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.queries.RowCursor;
+import io.partita.planner.statements.execute.BatchResult;
+import io.partita.planner.values.error.QueryErrorCode;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -2,11 +2,11 @@ package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.column.IdentityColumn;
-import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.catalog.column.IdentityColumn;
+import io.partita.planner.catalog.table.Column;
+import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.plans.WritePlan;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.PreparedQuery;
-import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.plans.Plan;
+import io.partita.planner.statements.PreparedQuery;
+import io.partita.planner.values.type.SqlType;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.partita.jdbc.statement;
 
-import io.partita.planner.model.session.Execution.Deadline;
+import io.partita.planner.values.session.Execution.Deadline;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -2,7 +2,7 @@ package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.QueryEngine;
+import io.partita.planner.statements.QueryEngine;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
-import io.partita.planner.PreparedQuery;
-import io.partita.planner.model.plan.Plan;
+import io.partita.planner.plans.Plan;
+import io.partita.planner.statements.PreparedQuery;
 import java.sql.SQLException;
 
 /** What a statement will answer, known before it is executed. */

@@ -1,6 +1,6 @@
 package io.partita.jdbc.statement;
 
-import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.values.session.Execution.Warning;
 import java.sql.SQLWarning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

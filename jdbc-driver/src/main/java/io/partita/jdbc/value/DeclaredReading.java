@@ -1,8 +1,8 @@
 package io.partita.jdbc.value;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.model.expression.TextReadings;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.expression.TextReadings;
+import io.partita.planner.values.type.SqlType;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

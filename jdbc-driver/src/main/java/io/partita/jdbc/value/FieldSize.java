@@ -3,7 +3,7 @@ package io.partita.jdbc.value;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.type.SqlType;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -1,11 +1,11 @@
 package io.partita.jdbc.value;
 
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.type.DeclaredType;
-import io.partita.planner.model.type.PostgresqlType;
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.ValueForm;
-import io.partita.planner.model.type.VectorValues;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.type.DeclaredType;
+import io.partita.planner.values.type.PostgresqlType;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.ValueForm;
+import io.partita.planner.values.type.VectorValues;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;

@@ -8,7 +8,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Numbers;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.values.type.ValueJson;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package io.partita.jdbc.value;
 
-import io.partita.planner.model.expression.PostgresqlText;
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions;
-import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.implicit.PostgresqlText;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.session.SessionOptions;
+import io.partita.planner.values.type.ColumnDescription;
+import io.partita.planner.values.type.SqlType;
 
 /**
  * The choices that a connection has in how the types of the language appear in JDBC.

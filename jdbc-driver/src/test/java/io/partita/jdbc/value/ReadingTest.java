@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberSetValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
-import io.partita.planner.model.type.SqlType;
+import io.partita.planner.values.type.SqlType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Date;

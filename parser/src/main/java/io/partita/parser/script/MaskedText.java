@@ -1,6 +1,6 @@
 package io.partita.parser.script;
 
-import io.partita.parser.internal.TokenCursor;
+import io.partita.parser.internal.token.TokenCursor;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a statement without its values and comments, which may stand in a log. Statements that differ only in literals have the same one. */

@@ -1,6 +1,6 @@
 package io.partita.parser.script;
 
-import io.partita.parser.internal.TokenCursor;
+import io.partita.parser.internal.token.TokenCursor;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package io.partita.engine.consensus;
 
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.consensus.disk.ReplicaIdentity;
 import java.util.concurrent.Executor;
 
 /**

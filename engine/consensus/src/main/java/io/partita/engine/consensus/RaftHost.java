@@ -14,6 +14,15 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.consensus.disk.GroupDirectory;
+import io.partita.engine.consensus.disk.GroupFailures;
+import io.partita.engine.consensus.disk.RaftStorage;
+import io.partita.engine.consensus.disk.ReplicaIdentity;
+import io.partita.engine.consensus.disk.SnapshotFiles;
+import io.partita.engine.consensus.transport.ChannelHandlers;
+import io.partita.engine.consensus.transport.DirectResponses;
+import io.partita.engine.consensus.transport.PeerChecks;
+import io.partita.engine.consensus.transport.RaftClients;
 import io.partita.engine.storage.StoreBudget;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +37,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The groups of one node, which share an address. Members on other nodes reach them there. So can any other program
- * that can connect, unless {@link TransportSecurity} was applied or the {@link PeerChecks} refuse it.
+ * that can connect, unless {@code TransportSecurity} was applied or the {@link PeerChecks} refuse it.
  */
 public final class RaftHost implements Consensus, AutoCloseable {
     private static final int RPC_THREADS = 16;

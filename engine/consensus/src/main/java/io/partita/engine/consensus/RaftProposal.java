@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.consensus.disk.GroupFailures;
 import io.partita.engine.partitions.command.Result;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.consensus.disk.GroupFailures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.partita.engine.consensus;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.consensus.disk.DurableText;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import java.io.IOException;

@@ -78,7 +78,7 @@ public final class LocalCluster implements AutoCloseable {
         groups.put(node, host.open(SET, directory(node), known, BUDGET));
     }
 
-    Path directory(int node) {
+    public Path directory(int node) {
         return directory.resolve("node-" + node);
     }
 
@@ -99,7 +99,7 @@ public final class LocalCluster implements AutoCloseable {
         return List.copyOf(groups.values());
     }
 
-    void stop(int node) {
+    public void stop(int node) {
         groups.remove(node);
         RaftHost host = hosts.remove(node);
         if (host != null) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.consensus.disk.DurableText;
 import io.partita.engine.partitions.partition.Replica;
 import java.io.IOException;
 import java.io.RandomAccessFile;

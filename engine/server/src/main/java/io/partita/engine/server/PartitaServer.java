@@ -18,7 +18,7 @@ import io.partita.engine.server.gate.GatedStore;
 import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.http.HttpService;
 import io.partita.engine.server.item.ItemOperations;
-import io.partita.engine.server.item.Uploads;
+import io.partita.engine.server.item.extension.Uploads;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;

@@ -11,7 +11,7 @@ import io.partita.engine.server.call.MissingOperation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
-import io.partita.engine.server.item.Uploads;
+import io.partita.engine.server.item.extension.Uploads;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;

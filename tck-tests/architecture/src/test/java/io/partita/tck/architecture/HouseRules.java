@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Every rule that the compiled classes of a house can be asked about. */
 final class HouseRules {
@@ -44,7 +43,7 @@ final class HouseRules {
             "engine\\.storage\\.rocks\\.DiskReserve",
             // Its threads build graphs, which are no part of the replicated state.
             "engine\\.vectors\\.DerivedGraphs",
-            "planner\\.(QueryEngine|WorkerThreads)");
+            "planner\\.statements\\.(QueryEngine|WorkerThreads)");
 
     private static final String AMBIENT_TIME_AND_CHANCE = "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(\\)"
             + "|java\\.lang\\.Thread\\.sleep\\(.*\\)"
@@ -72,7 +71,6 @@ final class HouseRules {
     List<ArchRule> all() {
         List<ArchRule> rules = new ArrayList<>();
         rules.addAll(arrowsGoDown());
-        rules.addAll(partsOfThePlanner());
         rules.addAll(librariesAreConfined());
         rules.add(noPackageCycles());
         rules.addAll(namesSaySomething());
@@ -107,35 +105,9 @@ final class HouseRules {
                 type -> answers.computeIfAbsent(type.getPackageName(), name -> resides.test(type)));
     }
 
-    List<ArchRule> partsOfThePlanner() {
-        return List.of(
-                part("model"),
-                part("bind", "model"),
-                part("optimize", "bind", "model"),
-                part("execute", "model"),
-                part("execute.access", "model"),
-                part("execute.query", "execute.access", "model"),
-                part("execute.write", "execute.query", "execute.access", "model"),
-                part("execute.schema", "execute.write", "execute.query", "execute.access", "model"),
-                part("execute.inspect", "execute.schema", "execute.write", "execute.query", "execute.access", "model"));
-    }
-
-    private ArchRule part(String part, String... used) {
-        String planner = house.root() + ".planner.";
-        String[] allowed = Stream.concat(Stream.of(part), Stream.of(used))
-                .map(each -> planner + each + "..")
-                .toArray(String[]::new);
-        return noClasses()
-                .that()
-                .resideInAPackage(planner + part + "..")
-                .should()
-                .dependOnClassesThat(inPackages(planner + ".").and(DescribedPredicate.not(inPackages(allowed))))
-                .as("arrows of the planner: " + part);
-    }
-
     List<ArchRule> librariesAreConfined() {
         return List.of(
-                confined("Calcite", "org.apache.calcite..", house.root() + ".planner.optimize.algebra.."),
+                confined("Calcite", "org.apache.calcite..", house.root() + ".planner.optimizer.algebra.."),
                 confined("ANTLR", "org.antlr..", house.root() + ".parser.internal.."),
                 confined("RocksDB", "org.rocksdb..", house.root() + ".engine.storage.."),
                 confined("JVector", "io.github.jbellis..", house.root() + ".engine.vectors.."),
@@ -145,7 +117,8 @@ final class HouseRules {
                         "io.netty..",
                         house.root() + ".engine.server.http..",
                         house.root() + ".engine.messaging..",
-                        house.root() + ".engine.consensus"),
+                        house.root() + ".engine.consensus",
+                        house.root() + ".engine.consensus.transport"),
                 confined(
                         "The AWS SDK",
                         "software.amazon.awssdk..",

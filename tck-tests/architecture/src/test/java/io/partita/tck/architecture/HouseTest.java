@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.Source;
-import io.partita.planner.model.session.SessionOptions.Dialect;
+import io.partita.planner.values.session.SessionOptions.Dialect;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +72,9 @@ class HouseTest {
                 .filteredOn(access -> !access.getName().equals(Dialect.SQL.name()))
                 .map(access -> access.getOriginOwner())
                 .filteredOn(type -> type.getPackageName().startsWith("io.partita.planner"))
-                .filteredOn(type -> !List.of("io.partita.planner.compile", "io.partita.planner.model.session")
-                        .contains(type.getPackageName()))
+                .filteredOn(
+                        type -> !List.of("io.partita.planner.optimizer.compile", "io.partita.planner.values.session")
+                                .contains(type.getPackageName()))
                 .map(JavaClass::getSimpleName)
                 .containsOnly("View", "StoredExpressions");
     }

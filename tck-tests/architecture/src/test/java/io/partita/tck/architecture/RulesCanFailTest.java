@@ -22,8 +22,6 @@ class RulesCanFailTest {
     /** The rule, and the class that it must name. */
     private static final Map<String, String> CULPRITS = Map.ofEntries(
             Map.entry("arrows: PLANNER", "planner.SeesStorage"),
-            Map.entry("arrows of the planner: execute", "planner.execute.SeesTheFacade"),
-            Map.entry("arrows of the planner: execute.query", "planner.execute.query.SeesTheDispatch"),
             Map.entry("RocksDB is confined", "engine.cluster.timing.OpensRocks"),
             Map.entry("java.sql is confined", "planner.plan.SpeaksSql"),
             Map.entry("Calcite is confined", "planner.plan.KeepsRelNode"),

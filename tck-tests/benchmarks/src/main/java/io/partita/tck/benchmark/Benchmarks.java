@@ -1,5 +1,6 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.process.RunningPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

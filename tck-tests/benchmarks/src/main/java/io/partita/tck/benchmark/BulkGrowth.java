@@ -1,6 +1,8 @@
 package io.partita.tck.benchmark;
 
 import io.partita.jdbc.PartitaStatement;
+import io.partita.tck.benchmark.data.Orders;
+import io.partita.tck.benchmark.process.BulkServer;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.data.Orders;
+import io.partita.tck.benchmark.process.BulkServer;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.data.Zipf;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
 import java.lang.management.ManagementFactory;

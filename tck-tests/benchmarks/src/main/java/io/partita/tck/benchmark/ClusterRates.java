@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.process.PartitaNodes;
+import io.partita.tck.benchmark.process.ServedPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

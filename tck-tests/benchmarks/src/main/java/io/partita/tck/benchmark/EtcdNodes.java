@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.partita.tck.benchmark.process.RunningPeer;
 import io.partita.tck.fixtures.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

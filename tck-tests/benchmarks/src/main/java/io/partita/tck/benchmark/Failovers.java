@@ -1,5 +1,6 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.process.PartitaNodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

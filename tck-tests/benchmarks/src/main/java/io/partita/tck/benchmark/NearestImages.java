@@ -1,5 +1,9 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.data.FashionImages;
+import io.partita.tck.benchmark.data.Orders;
+import io.partita.tck.benchmark.process.BulkServer;
+import io.partita.tck.benchmark.process.SingleServer;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;

@@ -1,5 +1,6 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.process.SingleServer;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;

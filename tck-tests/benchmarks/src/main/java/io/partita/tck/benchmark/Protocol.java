@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.process.PlainLoad;
+import io.partita.tck.benchmark.process.ServedPeer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,5 +1,8 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.data.Orders;
+import io.partita.tck.benchmark.data.Sysbench;
+import io.partita.tck.benchmark.process.BulkServer;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.Pgbench;
 import io.partita.tck.fixtures.PostgreSqlServer;

@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import io.partita.tck.benchmark.data.Sysbench;
+import io.partita.tck.benchmark.process.SingleServer;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.Pgbench;
 import io.partita.tck.fixtures.PostgreSqlServer;

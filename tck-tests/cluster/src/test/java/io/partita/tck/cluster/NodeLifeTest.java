@@ -26,7 +26,7 @@ import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.cluster.node.NodeOptions.Part;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.cluster.operations.ClusterConsole;
-import io.partita.engine.consensus.DurableText;
+import io.partita.engine.consensus.disk.DurableText;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.metadata.ClusterNode;

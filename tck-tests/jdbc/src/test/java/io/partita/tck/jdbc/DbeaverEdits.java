@@ -4,7 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.jdbc.result.EditedTable;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.values.type.ValueJson;
 import io.partita.tck.fixtures.RandomItems;
 import io.partita.tck.fixtures.Seeds;
 import java.sql.Connection;

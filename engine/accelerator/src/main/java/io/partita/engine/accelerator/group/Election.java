@@ -3,8 +3,8 @@ package io.partita.engine.accelerator.group;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.consensus.ConsensusOptions;
-import io.partita.engine.consensus.PeerChecks;
 import io.partita.engine.consensus.RaftHost;
+import io.partita.engine.consensus.transport.PeerChecks;
 import io.partita.engine.storage.StoreBudget;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.partita.engine.cluster.environment;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.file.OwnerAccess;
-import io.partita.engine.consensus.DurableText;
+import io.partita.engine.consensus.disk.DurableText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.consensus.TransportSecurity;
+import io.partita.engine.consensus.transport.TransportSecurity;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.MutualTls;
 import io.partita.engine.messaging.certificate.ClusterCertificates;

@@ -1,7 +1,7 @@
 package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.network.HostAndPort;
-import io.partita.engine.consensus.StoppedReplica;
+import io.partita.engine.consensus.disk.StoppedReplica;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import java.nio.file.Files;

@@ -12,8 +12,8 @@ import io.partita.engine.cluster.environment.Randomness;
 import io.partita.engine.cluster.environment.SocketNetwork;
 import io.partita.engine.cluster.environment.ThreadScheduler;
 import io.partita.engine.consensus.Consensus;
-import io.partita.engine.consensus.PeerChecks;
 import io.partita.engine.consensus.RaftHost;
+import io.partita.engine.consensus.transport.PeerChecks;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 

@@ -33,7 +33,7 @@ import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
-import io.partita.engine.server.item.LeadingKey;
+import io.partita.engine.server.item.request.LeadingKey;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;

@@ -13,7 +13,7 @@ import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
-import io.partita.engine.server.item.LockRights;
+import io.partita.engine.server.item.extension.LockRights;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.Permissions;

@@ -8,7 +8,7 @@ import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.error.CancellationReason;
-import io.partita.engine.server.item.CapacityWriter;
+import io.partita.engine.server.item.request.CapacityWriter;
 import io.partita.engine.server.wire.ItemJsonWriter;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;

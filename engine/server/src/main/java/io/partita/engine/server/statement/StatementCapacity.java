@@ -5,7 +5,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.statement.StatementOutcome;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.server.item.CapacityWriter;
+import io.partita.engine.server.item.request.CapacityWriter;
 import io.partita.engine.server.wire.Parameters;
 import java.io.IOException;
 import java.util.LinkedHashMap;

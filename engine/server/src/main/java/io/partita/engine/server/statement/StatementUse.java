@@ -1,7 +1,7 @@
 package io.partita.engine.server.statement;
 
 import io.partita.engine.api.statement.StatementAccess;
-import io.partita.engine.server.item.LeadingKey;
+import io.partita.engine.server.item.request.LeadingKey;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;

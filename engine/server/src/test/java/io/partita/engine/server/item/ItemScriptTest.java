@@ -20,6 +20,7 @@ import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.item.extension.Uploads;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.table.TableStates;
 import java.io.IOException;

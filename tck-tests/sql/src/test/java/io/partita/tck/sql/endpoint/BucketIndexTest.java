@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.jdbc.PartitaStatement;
-import io.partita.planner.model.expression.IndexBuckets;
+import io.partita.planner.values.row.IndexBuckets;
 import io.partita.tck.fixtures.Seeds;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -16,7 +16,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.values.type.ValueJson;
 import io.partita.tck.sql.estimates.Client;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -21,7 +21,7 @@ import io.partita.engine.server.identity.Identities;
 import io.partita.engine.server.identity.KeyMaker;
 import io.partita.engine.server.identity.KeyRecord;
 import io.partita.engine.server.identity.LiveIdentities;
-import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.catalog.constraint.TableRules;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

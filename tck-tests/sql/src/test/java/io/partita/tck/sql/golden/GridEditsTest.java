@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.PartitaResultSet;
 import io.partita.jdbc.value.NaturalReading;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.values.type.ValueJson;
 import io.partita.tck.fixtures.RandomItems;
 import io.partita.tck.fixtures.Seeds;
 import java.sql.Connection;

@@ -2,9 +2,9 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.planner.model.path.AccessPath;
-import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.plans.RowNode;
+import io.partita.planner.plans.WritePlan;
+import io.partita.planner.plans.path.AccessPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

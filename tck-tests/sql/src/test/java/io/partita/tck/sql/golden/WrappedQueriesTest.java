@@ -2,8 +2,8 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.TypeNames;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.store.Answer;
 import java.io.IOException;

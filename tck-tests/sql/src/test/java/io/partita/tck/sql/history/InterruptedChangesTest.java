@@ -12,7 +12,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
-import io.partita.planner.model.session.Execution;
+import io.partita.planner.values.session.Execution;
 import io.partita.tck.sql.history.World.Kind;
 import java.io.IOException;
 import java.time.Duration;

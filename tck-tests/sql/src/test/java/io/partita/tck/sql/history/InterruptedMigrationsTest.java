@@ -11,7 +11,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
-import io.partita.planner.execute.BatchResult;
+import io.partita.planner.statements.execute.BatchResult;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.migration.MigrationScript;

@@ -12,7 +12,7 @@ import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.planner.model.session.Execution;
+import io.partita.planner.values.session.Execution;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.golden.ServerHome;
 import java.sql.SQLException;

@@ -9,7 +9,7 @@ import io.partita.parser.syntax.Query.Select;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.SortItem;
 import io.partita.parser.syntax.Statement;
-import io.partita.planner.bind.query.SingleTableQuery;
+import io.partita.planner.binder.query.SingleTableQuery;
 import io.partita.tck.sql.value.Absent;
 import io.partita.tck.sql.value.Literals;
 import java.math.BigDecimal;

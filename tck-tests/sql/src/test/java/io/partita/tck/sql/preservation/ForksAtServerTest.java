@@ -39,7 +39,7 @@ import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
-import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.catalog.constraint.TableRules;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

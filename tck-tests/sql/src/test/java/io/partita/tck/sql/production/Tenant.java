@@ -14,7 +14,7 @@ import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.StreamView;
-import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.values.row.Hidden;
 import io.partita.tck.sql.preservation.Answers;
 import java.sql.Connection;
 import java.sql.DriverManager;

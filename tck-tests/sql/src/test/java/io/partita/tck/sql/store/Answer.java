@@ -2,8 +2,8 @@ package io.partita.tck.sql.store;
 
 import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.TypeNames;
 import io.partita.tck.sql.oracle.Oracle;
 import io.partita.tck.sql.value.JavaObjects;
 import java.sql.Connection;

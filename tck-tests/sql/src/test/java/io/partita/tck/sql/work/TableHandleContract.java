@@ -22,7 +22,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
-import io.partita.planner.execute.access.TableHandle;
+import io.partita.planner.queries.access.TableHandle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,0 +1,259 @@
+package io.partita.planner.binder.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.binder.context.BindingRefusals;
+import io.partita.planner.binder.type.TypeBoundsBinder;
+import io.partita.planner.values.dialect.TypedInput;
+import io.partita.planner.values.error.QueryException;
+import io.partita.planner.values.expression.Conversions;
+import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.expression.Spread;
+import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.function.declaration.Parameter;
+import io.partita.planner.values.function.declaration.Signature;
+import io.partita.planner.values.implicit.ArrayOperator;
+import io.partita.planner.values.implicit.JsonCoercion;
+import io.partita.planner.values.implicit.VectorCast;
+import io.partita.planner.values.session.Meaning;
+import io.partita.planner.values.type.ArrayText;
+import io.partita.planner.values.type.ColumnDescription;
+import io.partita.planner.values.type.PostgresqlType;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.TypeNames;
+import io.partita.planner.values.type.ValueForm;
+import io.partita.planner.values.type.VectorValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads quoted literals and parameters as the JSON, arrays and elements that their places expect. */
+public record DocumentOperands(ExpressionBinder expressions) {
+    private static final Set<String> OF_TEXTS = Set.of("keys", "texts");
+    private static final Set<String> OF_ALL_DIMENSIONS = Set.of("ARRAY_LENGTH", "ARRAY_JOIN");
+    private static final Set<String> QUANTIFIED = Set.of("ARRAY_ANY", "ARRAY_ALL");
+
+    private static boolean isOpen(Expression written) {
+        return written instanceof StringLiteral || written instanceof Expression.Parameter;
+    }
+
+    private boolean hasTypedArrays() {
+        return expressions.binding().has(Meaning.TYPED_ARRAYS);
+    }
+
+    /** An operand in the place of JSON. Its text {@code null} is JSON's null in every dialect. */
+    Scalar json(Expression written, Scalar bound) {
+        if (bound instanceof Scalar.Call call
+                && (call.function() == JsonCoercion.MEMBER
+                        || (call.function() == ScalarFunctions.CAST && ScalarTypes.castTarget(call) == SqlType.JSON))) {
+            return call.function() == JsonCoercion.MEMBER
+                    ? call.operands().get(0)
+                    : JsonCoercion.JSONB.of(call.operands().get(0));
+        }
+        return isOpen(written) || expressions.types().of(bound) == SqlType.STRING ? parsed(written, bound) : bound;
+    }
+
+    /** Reads text as JSON. A literal is read once, and its mistakes have its position. */
+    Scalar parsed(Expression written, Scalar text) {
+        try {
+            return text instanceof Scalar.Constant literal
+                    ? new Scalar.Constant(JsonCoercion.JSONB.apply(literal.value()), SqlType.JSON)
+                    : JsonCoercion.JSONB.of(text);
+        } catch (QueryException malformed) {
+            throw BindingRefusals.at(malformed, written.position());
+        }
+    }
+
+    /** A JSON value as the dialect has it: in {@code sql}, null is NULL. */
+    public Scalar result(Scalar json) {
+        return expressions.binding().has(Meaning.JSON_VALUES) ? json : JsonCoercion.MEMBER.of(json);
+    }
+
+    /** An operand in the place of an array. */
+    Scalar array(Expression written, Scalar bound, SqlType element) {
+        boolean isText = elements(written) != null || (hasTypedArrays() && isOpen(written));
+        return isText
+                ? (hasTypedArrays() && element != SqlType.JSON && element != SqlType.ANY
+                                ? ArrayOperator.CAST
+                                : ArrayOperator.READ)
+                        .of(ofElements(bound, element), name(element))
+                : bound;
+    }
+
+    /** Notes the type of an array that is a parameter. */
+    private Scalar ofElements(Scalar array, SqlType element) {
+        if (element != SqlType.ANY) {
+            expressions.binding().parameters().suggest(array, "_" + PostgresqlType.shortName(element, ""));
+        }
+        return array;
+    }
+
+    /** The elements of a literal in braces, as literals; null for any other expression. */
+    static @Nullable List<Expression> elements(Expression written) {
+        if (!(written instanceof StringLiteral text) || !ArrayText.begins(AttributeValue.of(text.value()))) {
+            return null;
+        }
+        try {
+            return ArrayOperator.leaves(ArrayText.parse(text.value())).stream()
+                    .<Expression>map(element -> element instanceof StringValue string
+                            ? new StringLiteral(string.value(), text.position())
+                            : new Expression.NullLiteral(text.position()))
+                    .toList();
+        } catch (QueryException malformed) {
+            throw BindingRefusals.at(malformed, text.position());
+        }
+    }
+
+    /** The operand of a cast to an array of a type. The dialect {@code sql} leaves the elements of a list as they are. */
+    Scalar cast(Expression written, Scalar bound, TypeName element) {
+        SqlType type = Objects.requireNonNullElse(TypeNames.ofCast(element.name()), SqlType.ANY);
+        boolean isKept = hasTypedArrays()
+                ? type == SqlType.JSON && elementType(bound) == type
+                : expressions.types().of(bound) == SqlType.LIST;
+        if (isKept) {
+            return bound;
+        }
+        // A malformed literal is refused here, where its position is known.
+        elements(written);
+        boolean readsTexts = hasTypedArrays()
+                && TypedInput.concerns(type)
+                && (expressions.types().of(bound) == SqlType.STRING || elementType(bound) == SqlType.STRING);
+        Scalar array = readsTexts
+                ? DialectBinder.read(
+                        TypedInput.TEXT,
+                        ArrayOperator.READ.of(bound, name(SqlType.STRING)),
+                        type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type)
+                : bound;
+        List<Scalar> operands = new ArrayList<>(List.of(array, name(type)));
+        operands.addAll(TypeBoundsBinder.bounds(element, type));
+        return new Scalar.Call(hasTypedArrays() ? ArrayOperator.CAST : ArrayOperator.READ, operands);
+    }
+
+    static Scalar name(SqlType type) {
+        return new Scalar.Constant(AttributeValue.of(type.name()));
+    }
+
+    SqlType elementType(Scalar array) {
+        return Objects.requireNonNullElse(expressions.types().forms().of(array).element(), SqlType.ANY);
+    }
+
+    /** The column that the elements of a collection make. */
+    public ColumnDescription column(String label, Scalar collection) {
+        ValueForm form = expressions.types().forms().of(collection).ofElement();
+        return new ColumnDescription(label, hasTypedArrays() ? elementType(collection) : SqlType.ANY, null, null)
+                .withForm(form);
+    }
+
+    /** The elements of all dimensions, if the collection is a typed array. */
+    public Scalar flat(Scalar collection) {
+        SqlType element = hasTypedArrays() ? elementType(collection) : SqlType.ANY;
+        return element == SqlType.ANY || element == SqlType.JSON ? collection : ArrayOperator.FLATTEN.of(collection);
+    }
+
+    /** Whether {@code @>} compares arrays, and not JSON. */
+    boolean areArrays(List<Scalar> operands) {
+        return operands.stream().noneMatch(expressions.types()::holdsJson)
+                && operands.stream()
+                        .map(expressions.types()::of)
+                        .anyMatch(FunctionLibrary.get("ARRAY_CONTAINS_ALL")
+                                .signature()
+                                .parameter(0)::surelyIs);
+    }
+
+    /** Gives the arrays and elements among the arguments of a call one type of elements. */
+    List<Scalar> arguments(Signature signature, List<Expression> written, List<Scalar> bound) {
+        if (signature.parameters().stream().noneMatch(Parameter::isArray)) {
+            return bound;
+        }
+        SqlType element = Stream.concat(
+                        bound.stream().map(this::elementType),
+                        IntStream.range(0, bound.size())
+                                .filter(place -> signature.parameter(place).isElement() && !isOpen(written.get(place)))
+                                .mapToObj(place -> expressions.types().of(bound.get(place))))
+                .filter(type -> type != SqlType.ANY)
+                .findFirst()
+                .orElse(SqlType.ANY);
+        if (QUANTIFIED.contains(signature.name())
+                && (element == SqlType.INTERVAL || expressions.types().enums().among(bound) != null)) {
+            throw BindingRefusals.unsupported(
+                    "an array of enums or intervals takes only = ANY and <> ALL; compare with (SELECT UNNEST(array))",
+                    written.get(0).position());
+        }
+        List<Scalar> operands = new ArrayList<>(bound);
+        for (int place = 0; place < bound.size(); place++) {
+            Parameter parameter = signature.parameter(place);
+            if (parameter.isArray()) {
+                Scalar array = array(
+                        written.get(place),
+                        bound.get(place),
+                        OF_TEXTS.contains(parameter.name()) ? SqlType.STRING : element);
+                operands.set(place, OF_ALL_DIMENSIONS.contains(signature.name()) ? flat(array) : array);
+            } else if (parameter.isElement() && hasTypedArrays() && isOpen(written.get(place))) {
+                operands.set(
+                        place,
+                        element == SqlType.JSON
+                                ? parsed(written.get(place), bound.get(place))
+                                : Conversions.castOf(bound.get(place), element));
+            }
+        }
+        if (QUANTIFIED.contains(signature.name()) && bound.size() == 3) {
+            operands.set(0, expressions.numbers().besideElements(written.get(0), operands.get(0), bound.get(2)));
+        }
+        return operands;
+    }
+
+    /** How text beside JSON is read. */
+    JsonCoercion reading(JsonCoercion inSql) {
+        return expressions.binding().has(Meaning.JSON_VALUES) ? JsonCoercion.JSONB : inSql;
+    }
+
+    /** Reads a literal or parameter as a value of the map, list or set beside it, or fails. */
+    Scalar asDocument(Scalar open, Scalar beside) {
+        SqlType type = expressions.types().of(beside);
+        SqlType element = elementType(beside);
+        return Conversions.castOf(
+                type == SqlType.LIST ? ArrayOperator.READ.of(ofElements(open, element), name(element)) : open, type);
+    }
+
+    /** A literal or parameter that is compared with arrays, or is another choice than they are. */
+    Scalar besideArrays(Scalar open, List<Scalar> arrays) {
+        if (arrays.stream().anyMatch(expressions.ofCatalog()::isVector)) {
+            return expressions.ofCatalog().vector(open);
+        } else if (!Spread.isSpread(open)
+                && arrays.stream().map(expressions.types().forms()::of).anyMatch(ValueForm.VECTOR::equals)) {
+            return new Scalar.Call(new VectorCast(VectorValues.ANY_DIMENSIONS, false), List.of(open));
+        }
+        return arrays.stream()
+                .map(this::elementType)
+                .filter(type -> type != SqlType.ANY && hasTypedArrays())
+                .findFirst()
+                .map(type -> ArrayOperator.READ.of(ofElements(open, type), name(type)))
+                .orElse(open);
+    }
+
+    /** The row of a derived table or a view, with NULL for each column that is MISSING. Other values stay unchanged. */
+    Scalar withAllColumns(Scalar value) {
+        if (!(value instanceof Scalar.Call row)
+                || row.function() != ScalarFunctions.MAP
+                || !expressions.binding().has(Meaning.JSON_VALUES)) {
+            return value;
+        }
+        Scalar none = new Scalar.Constant(AttributeValue.nullValue());
+        return new Scalar.Call(
+                ScalarFunctions.MAP,
+                row.operands().stream()
+                        .map(each -> each instanceof Scalar.Constant
+                                ? each
+                                : ScalarFunctions.COALESCE.of(
+                                        expressions.dialect().json(each), none))
+                        .toList());
+    }
+}

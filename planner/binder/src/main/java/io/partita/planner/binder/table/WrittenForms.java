@@ -1,0 +1,145 @@
+package io.partita.planner.binder.table;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.binder.context.Binding;
+import io.partita.planner.catalog.column.ColumnConversion;
+import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.form.ExampleForm;
+import io.partita.planner.values.form.ExampleForm.Effect;
+import io.partita.planner.values.form.StoredTime;
+import io.partita.planner.values.implicit.TypedColumn;
+import io.partita.planner.values.type.SqlType;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides in which form an attribute of a document table is stored, for every way of writing: by a rule of the view, or else as the sample shows.
+ *
+ * @param stated the examples of the rules STORED AS
+ */
+public record WrittenForms(Binding binding, SqlTable table, Map<String, AttributeValue> stated) {
+    public WrittenForms(Binding binding, SqlTable table) {
+        this(
+                binding,
+                table,
+                table.entity() == null ? Map.of() : table.entity().rules().examples());
+    }
+
+    /** The example of the rule STORED AS, or null. */
+    public @Nullable AttributeValue stated(String attribute) {
+        return stated.get(attribute);
+    }
+
+    /** The forms for an item whose attributes are known only when the statement runs. Its values have no SQL types, so only the rules apply. */
+    public Map<String, Scalar> ofWholeItem() {
+        Map<String, Scalar> forms = new HashMap<>();
+        Scalar value = new Scalar.Column(0);
+        stated.keySet().forEach(attribute -> forms.put(attribute, of(attribute, value, SqlType.ANY, false)));
+        table.entity().assignable().values().stream()
+                .filter(attribute -> typeOf(attribute) != null)
+                .forEach(attribute -> forms.put(attribute, of(attribute, value, SqlType.ANY, false)));
+        return forms;
+    }
+
+    /** The type that a view gives to an attribute, or null. */
+    public @Nullable TypedColumn typeOf(String attribute) {
+        return table.entity() == null ? null : table.entity().typeOf(attribute);
+    }
+
+    /** A value for a column that has a type. */
+    public Scalar ofTyped(String attribute, TypedColumn column, Scalar value, boolean replaces) {
+        if (column.resultType().isTemporal()) {
+            AttributeValue example = column.forms().isEmpty()
+                    ? column.resultType().isTimestamp() && !replaces ? sampled(attribute) : null
+                    : column.forms().get(0);
+            return example == null || example.equals(StoredTime.DATE)
+                    ? column.converted(value)
+                    : new ExampleForm(attribute, example, Effect.EXACT).of(column.converted(value));
+        }
+        // Unwrapped, a sum is left to the store, and a literal to the arguments of the plan.
+        AttributeType certain = value instanceof Scalar.Call call
+                        && (call.function() == ScalarFunctions.PLUS || call.function() == ScalarFunctions.MINUS)
+                ? AttributeType.N
+                : value instanceof Scalar.Constant constant ? constant.value().type() : null;
+        Scalar formed = stated(attribute) == null ? value : ofRule(attribute, value, SqlType.ANY, replaces);
+        return ColumnConversion.keeps(column.conversion(), certain) && formed.equals(value)
+                ? value
+                : column.converted(formed);
+    }
+
+    /** The value of a rule DEFAULT or ON UPDATE. The clock has more digits than most applications store, so it takes the form exactly. */
+    public Scalar ofRule(String attribute, Scalar value, SqlType type, boolean replaces) {
+        AttributeValue example =
+                stated(attribute) == null && type.isTimestamp() && !replaces ? sampled(attribute) : stated(attribute);
+        return example == null ? value : new ExampleForm(attribute, example, Effect.EXACT).of(value);
+    }
+
+    /** Whether NULL is stored as no attribute, because many libraries cannot read a NULL where they expect a value or none. */
+    public boolean leavesOutNull() {
+        return table.entity() != null && table.entity().rules().isClause();
+    }
+
+    /**
+     * A value in the form of its attribute.
+     *
+     * @param type that of the value. A cast to text is no time, and stays as it is unless a rule says otherwise
+     * @param replaces whether it is assigned, so that the form of the stored value comes first
+     */
+    public Scalar of(String attribute, Scalar value, SqlType type, boolean replaces) {
+        TypedColumn typed = typeOf(attribute);
+        if (typed != null) {
+            return ofTyped(attribute, typed, value, replaces);
+        } else if (stated(attribute) != null) {
+            return ofRule(attribute, value, type, replaces);
+        }
+        boolean isTime = type.isTimestamp();
+        if (!(isTime || type == SqlType.JSON) || table.isSqlTable() || isDeclaredAs(attribute, type)) {
+            return value;
+        }
+        AttributeValue example = sampled(attribute);
+        if (example == null || ExampleForm.isJson(example) == isTime) {
+            return value;
+        }
+
+        boolean isLeftToStoredValue = replaces && isTime && example.type() == AttributeType.N;
+        return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect(attribute, isTime)).of(value);
+    }
+
+    /** The sampled forms of the declared timestamps in the primary key of a document table. */
+    public Map<String, AttributeValue> ofKey() {
+        Map<String, AttributeValue> examples = new HashMap<>();
+        if (!table.isSqlTable()
+                && table.entity() == null
+                && binding.options().dialect().isSql()) {
+            table.primaryKey().stream()
+                    .filter(table::isTimestamp)
+                    .forEach(name -> examples.compute(name, (same, none) -> sampled(name)));
+        }
+        return examples;
+    }
+
+    private @Nullable AttributeValue sampled(String attribute) {
+        return binding.catalog().samples().forms(table).examples().get(attribute);
+    }
+
+    /** A time in a key has to have the length of the others. */
+    private Effect effect(String attribute, boolean isTime) {
+        if (isTime && table.entity() != null && table.entity().inputs().contains(attribute)) {
+            return Effect.EXACT;
+        }
+        return Effect.CONVERTS;
+    }
+
+    /** A key is declared as text or as a number, whatever it holds. */
+    private boolean isDeclaredAs(String attribute, SqlType type) {
+        return table.column(attribute)
+                .filter(column -> column.type() != SqlType.ANY
+                        && !(type.isTimestamp()
+                                && (column.type() == SqlType.STRING || column.type() == SqlType.NUMBER)))
+                .isPresent();
+    }
+}

@@ -1,0 +1,76 @@
+package io.partita.planner.catalog.sample;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.values.expression.Truth;
+import io.partita.planner.values.form.ExampleForm;
+import io.partita.planner.values.type.ValueJson;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The forms in which an application stores times and JSON, as some of its items show them. Immutable. */
+public final class SampledForms {
+    static final SampledForms NONE = new SampledForms(List.of());
+
+    /** One value in ten may have another form, because a sample also has what other programs have written. */
+    private static final double AGREEMENT = 0.9;
+
+    private static final Pattern FRACTION = Pattern.compile("\\.0+");
+
+    private final Map<String, AttributeValue> examples = new TreeMap<>();
+    private final Set<String> withJson = new HashSet<>();
+
+    public SampledForms(List<Item> items) {
+        Map<String, Integer> values = new HashMap<>();
+        Map<String, List<AttributeValue>> forms = new HashMap<>();
+        items.forEach(item -> item.attributes().forEach((name, value) -> {
+            AttributeValue form = ExampleForm.formOf(value);
+            values.merge(name, Truth.isKnown(value) ? 1 : 0, Integer::sum);
+            if (form != null) {
+                forms.computeIfAbsent(name, none -> new ArrayList<>()).add(form);
+            }
+        }));
+        forms.forEach((name, seen) -> {
+            if (seen.stream().anyMatch(ExampleForm::isJson)) {
+                withJson.add(name);
+            }
+            seen.stream()
+                    .collect(Collectors.groupingBy(
+                            form -> FRACTION.matcher(ValueJson.of(form)).replaceFirst("")))
+                    .values()
+                    .stream()
+                    .filter(alike -> alike.size() >= AGREEMENT * values.get(name))
+                    .findFirst()
+                    .ifPresent(alike -> examples.put(name, usual(alike)));
+        });
+    }
+
+    /** The most frequent number of digits, and of two such the larger one. */
+    private static AttributeValue usual(List<AttributeValue> alike) {
+        Map<AttributeValue, Long> counts =
+                alike.stream().collect(Collectors.groupingBy(form -> form, Collectors.counting()));
+        return Collections.max(
+                counts.keySet(),
+                Comparator.<AttributeValue>comparingLong(counts::get)
+                        .thenComparing(form -> ValueJson.of(form).length()));
+    }
+
+    /** A value in the usual form of each attribute that has one. It is the value of no item. */
+    public Map<String, AttributeValue> examples() {
+        return Collections.unmodifiableMap(examples);
+    }
+
+    /** Whether any value of an attribute is JSON text. */
+    public boolean showsJsonText(String attribute) {
+        return withJson.contains(attribute);
+    }
+}

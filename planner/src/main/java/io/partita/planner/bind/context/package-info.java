@@ -1,9 +1,0 @@
-/**
- * The state of one statement while it is bound: its text, parameters, literals and open views.
- *
- * <p>Start at {@link io.partita.planner.bind.context.Binding}.
- */
-@NullMarked
-package io.partita.planner.bind.context;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Definitions to plans: CREATE TABLE and its kin, SHOW and DESCRIBE. Needs nothing of the relational road.
- *
- * <p>Start at {@link io.partita.planner.bind.definition.DefinitionBinder}.
- */
-@NullMarked
-package io.partita.planner.bind.definition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The syntax tree of a SQL statement becomes a bound statement: names, paths, parameters, literals and types.
- *
- * <p>Start at {@link io.partita.planner.bind.StatementBinder}.
- */
-@NullMarked
-package io.partita.planner.bind;
-
-import org.jspecify.annotations.NullMarked;

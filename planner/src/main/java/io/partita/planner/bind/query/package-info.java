@@ -1,9 +1,0 @@
-/**
- * Binds queries: FROM, select lists, groups, windows, subqueries, set operations and ORDER BY.
- *
- * <p>Start at {@link io.partita.planner.bind.query.QueryBinder}.
- */
-@NullMarked
-package io.partita.planner.bind.query;
-
-import org.jspecify.annotations.NullMarked;

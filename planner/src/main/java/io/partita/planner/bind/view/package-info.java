@@ -1,9 +1,0 @@
-/**
- * Finds the table or view that a name means, and expands the definition of a view.
- *
- * <p>Start at {@link io.partita.planner.bind.view.ViewBinder}.
- */
-@NullMarked
-package io.partita.planner.bind.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * How the executor reaches tables: handles, keys, cursors, the state that reads see, and waiting for capacity or other writers.
- *
- * <p>Start at {@link io.partita.planner.execute.access.TableHandle}.
- */
-@NullMarked
-package io.partita.planner.execute.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Looks for unsampled names in the items that a statement reads, and warns of unknown ones or refuses the statement.
- *
- * <p>Start at {@link io.partita.planner.execute.inspect.namecheck.NameWatchingStore}.
- */
-@NullMarked
-package io.partita.planner.execute.inspect.namecheck;
-
-import org.jspecify.annotations.NullMarked;

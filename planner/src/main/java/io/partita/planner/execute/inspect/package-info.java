@@ -1,9 +1,0 @@
-/**
- * Describes plans and tables: EXPLAIN, advice, the verdict of the scan policy, and SHOW.
- *
- * <p>Start at {@link io.partita.planner.execute.inspect.ShownRows}.
- */
-@NullMarked
-package io.partita.planner.execute.inspect;
-
-import org.jspecify.annotations.NullMarked;

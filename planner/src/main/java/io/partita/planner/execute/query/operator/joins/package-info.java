@@ -1,9 +1,0 @@
-/**
- * Joins of tuples: by hashing the right side, or by looking it up by key.
- *
- * <p>Start at {@link io.partita.planner.execute.query.operator.joins.HashJoin}.
- */
-@NullMarked
-package io.partita.planner.execute.query.operator.joins;
-
-import org.jspecify.annotations.NullMarked;

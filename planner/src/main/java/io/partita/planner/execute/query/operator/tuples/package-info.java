@@ -1,9 +1,0 @@
-/**
- * Rows of numbered columns: making them of items, filtering, unfolding, ordering and comparing them.
- *
- * <p>Start at {@link io.partita.planner.execute.query.operator.tuples.Columns}.
- */
-@NullMarked
-package io.partita.planner.execute.query.operator.tuples;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Access paths at work: requests to the store, pages ahead of their reader, and the items that come of them.
- *
- * <p>Start at {@link io.partita.planner.execute.query.read.TableReader}.
- */
-@NullMarked
-package io.partita.planner.execute.query.read;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.partita.planner.execute.write.transaction;
-
-/** What a store can say of a commit whose outcome was unknown. */
-public enum Resolution {
-    COMMITTED,
-    /** It had not happened when the store was asked. */
-    NOT_COMMITTED,
-    UNKNOWN
-}

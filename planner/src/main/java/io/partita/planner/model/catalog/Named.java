@@ -1,9 +1,0 @@
-package io.partita.planner.model.catalog;
-
-/** What a name in FROM stands for. */
-public sealed interface Named permits SqlTable, View {
-
-    String name();
-
-    NameCase nameCase();
-}

@@ -1,9 +1,0 @@
-/**
- * Views that state how the keys of their items are made: what such equations mean for reads and for writes.
- *
- * <p>Start at {@link io.partita.planner.model.entity.KeyEquation}.
- */
-@NullMarked
-package io.partita.planner.model.entity;
-
-import org.jspecify.annotations.NullMarked;

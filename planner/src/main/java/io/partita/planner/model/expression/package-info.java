@@ -1,9 +1,0 @@
-/**
- * Expressions over one row, bound and ready to evaluate; the one home of the language's semantics.
- *
- * <p>Start at {@link io.partita.planner.model.expression.Scalar}.
- */
-@NullMarked
-package io.partita.planner.model.expression;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The forms in which an application stores times and JSON, and how a new value takes them.
- *
- * <p>Start at {@link io.partita.planner.model.form.ExampleForm}.
- */
-@NullMarked
-package io.partita.planner.model.form;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * What the sample of a table says of conditions and of the values of columns.
- *
- * <p>Start at {@link io.partita.planner.model.statistics.SampledRows}.
- */
-@NullMarked
-package io.partita.planner.model.statistics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Turns correlated subqueries into joins, where that gives the same rows.
- *
- * <p>Start at {@link io.partita.planner.optimize.algebra.decorrelation.Decorrelation}.
- */
-@NullMarked
-package io.partita.planner.optimize.algebra.decorrelation;
-
-import org.jspecify.annotations.NullMarked;

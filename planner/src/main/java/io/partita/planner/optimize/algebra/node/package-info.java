@@ -1,9 +1,0 @@
-/**
- * Partita's nodes, operators and types in Calcite's tree, and the translation of scalars into it and back.
- *
- * <p>Start at {@link io.partita.planner.optimize.algebra.node.ItemsRel}.
- */
-@NullMarked
-package io.partita.planner.optimize.algebra.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Builds the relational tree of a query, and plans it. Only this package and those below it use Calcite.
- *
- * <p>Start at {@link io.partita.planner.optimize.algebra.RelationPlanner}.
- */
-@NullMarked
-package io.partita.planner.optimize.algebra;
-
-import org.jspecify.annotations.NullMarked;

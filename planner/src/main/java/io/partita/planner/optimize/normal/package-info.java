@@ -1,9 +1,0 @@
-/**
- * Brings expressions into the form in which keys can follow them, before any path is chosen.
- *
- * <p>Start at {@link io.partita.planner.optimize.normal.NormalForm}.
- */
-@NullMarked
-package io.partita.planner.optimize.normal;
-
-import org.jspecify.annotations.NullMarked;

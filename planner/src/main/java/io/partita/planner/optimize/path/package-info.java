@@ -1,9 +1,0 @@
-/**
- * Chooses the cheapest access path. It works on bound predicates alone, so that reads and writes share it.
- *
- * <p>Start at {@link io.partita.planner.optimize.path.AccessPathChooser}.
- */
-@NullMarked
-package io.partita.planner.optimize.path;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * A SELECT of the protocol: which key values the server reads, in which order, page by page.
- *
- * <p>Start at {@link io.partita.planner.service.read.BoundRead}.
- */
-@NullMarked
-package io.partita.planner.service.read;
-
-import org.jspecify.annotations.NullMarked;

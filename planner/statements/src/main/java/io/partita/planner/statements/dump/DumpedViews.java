@@ -1,0 +1,60 @@
+package io.partita.planner.statements.dump;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.binder.ViewDefinitionBinder;
+import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.catalog.dependency.Dependencies;
+import io.partita.planner.catalog.table.SchemaObject;
+import io.partita.planner.catalog.table.View;
+import io.partita.planner.values.error.QueryException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The statements for the views of a database, each after the views that it reads. */
+final class DumpedViews {
+    private final SqlCatalog catalog;
+    private final Collection<View> views;
+    private final Consumer<String> warnings;
+    private final Set<String> visited = new HashSet<>();
+    private final List<String> statements = new ArrayList<>();
+
+    private DumpedViews(SqlCatalog catalog, Consumer<String> warnings) {
+        this.catalog = catalog;
+        this.views = new TreeMap<>(catalog.views()).values();
+        this.warnings = warnings;
+    }
+
+    static List<String> creation(SqlCatalog catalog, Consumer<String> warnings) {
+        DumpedViews dumped = new DumpedViews(catalog, warnings);
+        dumped.views.forEach(dumped::add);
+        return dumped.statements;
+    }
+
+    private void add(View view) {
+        if (!visited.add(view.name())) {
+            return;
+        }
+        String statement;
+        try {
+            statement = ViewDefinitionBinder.printed(view, catalog).statement();
+        } catch (QueryException broken) {
+            if (broken.getCause() instanceof StoreException) {
+                throw broken;
+            }
+            warnings.accept("the view \"" + view.name()
+                    + "\" is only a comment in the dump, because it cannot be read: " + broken.getMessage());
+            statements.add(DatabaseDump.comment(view.statement()));
+            return;
+        }
+        Set<SchemaObject> used = new Dependencies(catalog).usesOf(view);
+        views.stream()
+                .filter(other -> used.contains(SchemaObject.view(other.name())))
+                .forEach(this::add);
+        statements.add(statement);
+    }
+}

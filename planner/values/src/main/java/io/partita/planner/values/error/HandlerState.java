@@ -1,0 +1,36 @@
+package io.partita.planner.values.error;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * PostgreSQL's SQLSTATEs for refusals of the binder that have {@link QueryErrorCode#INVALID_STATEMENT}. Only the handlers of a block get them,
+ * because released programs rely on the state of that code. They do not travel in sessions, whose clients bind their statements first.
+ */
+public enum HandlerState {
+    DUPLICATE_COLUMN("42701"),
+    DUPLICATE_OBJECT("42710"),
+    DUPLICATE_INDEX("42P07"),
+    SECOND_PRIMARY_KEY("42P16"),
+
+    /** Also for the codes that the dialect {@code sql} has for what Partita leaves out. */
+    UNSUPPORTED("0A000");
+
+    /** PostgreSQL's state for a value beyond its own limits, which are higher. */
+    private static final String PROGRAM_LIMIT = "54000";
+
+    private final String sqlState;
+
+    HandlerState(String sqlState) {
+        this.sqlState = sqlState;
+    }
+
+    /** The SQLSTATE that a failure or one of its causes has for handlers, or null. */
+    public static @Nullable String of(@Nullable Throwable failure) {
+        if (failure instanceof QueryException query && query.handlerState() != null) {
+            return query.handlerState().sqlState;
+        } else if (failure instanceof QueryException query && query.code() == QueryErrorCode.VALUE_TOO_LARGE) {
+            return PROGRAM_LIMIT;
+        }
+        return failure == null ? null : of(failure.getCause());
+    }
+}
