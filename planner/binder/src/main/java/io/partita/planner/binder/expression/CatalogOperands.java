@@ -111,7 +111,7 @@ public record CatalogOperands(ExpressionBinder expressions) {
         }
         String declared = written instanceof Expression.Cast cast && !Arrows.isText(cast)
                 ? cast.type().name()
-                : expressions.declaredType(value);
+                : expressions.spelling().declaredType(value);
         DeclaredType type = DeclaredType.of(Objects.requireNonNullElse(
                 declared,
                 Objects.requireNonNullElse(

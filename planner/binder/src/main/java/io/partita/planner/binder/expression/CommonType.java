@@ -149,8 +149,8 @@ public final class CommonType {
         results.stream()
                 .filter(result -> !isOpen(result))
                 .findFirst()
-                .ifPresent(typed ->
-                        results.forEach(result -> documents.expressions().suggest(result, typed)));
+                .ifPresent(typed -> results.forEach(
+                        result -> documents.expressions().parameters().suggest(result, typed)));
         if (documents.expressions().binding().has(Meaning.STRICT_TYPES)) {
             requireLabels(ofResults, results);
             documents.expressions().strict().requireCommon(ofResults, results);

@@ -117,13 +117,13 @@ public final class ComparedOperands {
                 columns.add(FoldedCase::of);
                 continue;
             }
-            TypedText own = expressions.typedText(operand);
+            TypedText own = expressions.spelling().typedText(operand);
             TypedText other = operand.isConstant() && column.form().equals(ValueForm.UUID)
                     ? TypedText.UUID
-                    : expressions.typedText(column);
+                    : expressions.spelling().typedText(column);
             boolean hasBlanks = expressions.binding().has(Meaning.POSTGRESQL_TEXT)
                     && (own == TypedText.CHAR
-                            ? "TEXT".equals(expressions.declaredType(column.table(), column.attribute()))
+                            ? "TEXT".equals(expressions.spelling().declaredType(column.table(), column.attribute()))
                             : other == TypedText.CHAR && isText(side(written.get(values.size()), operand)));
             BiFunction<TypedText, Scalar, Scalar> spelling = (type, value) -> hasBlanks
                     ? expressions.dialect().besideChar(value)
@@ -136,7 +136,7 @@ public final class ComparedOperands {
                 .withQuery(
                         values,
                         new BoundRelation.Query(TimeComparison.outputs(query.relation(), columns), query.columns()),
-                        expressions::isInstant);
+                        expressions.spelling()::isInstant);
     }
 
     /** The same as {@link #of} for an operator that asks which value is less. */
@@ -178,8 +178,10 @@ public final class ComparedOperands {
                 .toList();
         if (sides.stream().anyMatch(side -> TimeComparison.hasOwnOrder(side.type()))) {
             List<Scalar> times = times(sides);
-            boolean areInstants = operands.stream().anyMatch(expressions::isInstant)
-                    && operands.stream().allMatch(each -> each.isConstant() || expressions.isInstant(each));
+            boolean areInstants = operands.stream().anyMatch(expressions.spelling()::isInstant)
+                    && operands.stream()
+                            .allMatch(each ->
+                                    each.isConstant() || expressions.spelling().isInstant(each));
             return areInstants
                     ? times.stream().map(TimeComparison::besideInstants).toList()
                     : times;
@@ -244,7 +246,9 @@ public final class ComparedOperands {
                 .orElseThrow();
         // A constant instant leaves a local column as it is, so that its key still serves.
         boolean hasInstants = expressions.binding().has(Meaning.POSTGRESQL_TIMES)
-                && sides.stream().anyMatch(side -> !side.scalar().isConstant() && expressions.isInstant(side.scalar()));
+                && sides.stream()
+                        .anyMatch(side -> !side.scalar().isConstant()
+                                && expressions.spelling().isInstant(side.scalar()));
         List<Side> read = sides.stream()
                 .map(side -> side.scalar().isConstant()
                         ? input(side, type)
@@ -277,7 +281,7 @@ public final class ComparedOperands {
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
     private Scalar spelt(Scalar value, Side side, Side other) {
         boolean isBesideCast = value.isConstant() && types.origin(other.scalar()) == ValueOrigin.CHAR_CAST;
-        TypedText text = isBesideCast ? TypedText.CHAR : expressions.typedText(other.scalar());
+        TypedText text = isBesideCast ? TypedText.CHAR : expressions.spelling().typedText(other.scalar());
         if (text == TypedText.CHAR && isText(side) && expressions.binding().has(Meaning.POSTGRESQL_TEXT)) {
             return expressions.dialect().besideChar(value);
         } else if (text == null && value.isConstant() && isComputedUuid(other.scalar())) {
@@ -286,7 +290,7 @@ public final class ComparedOperands {
                     : expressions.dialect().spelt(TypedText.UUID, value);
         }
         return text == null
-                        || text == expressions.typedText(side.scalar())
+                        || text == expressions.spelling().typedText(side.scalar())
                         || expressions.keyType(side.scalar()) != null
                 ? value
                 : expressions.dialect().spelt(text, side.written(), value);
@@ -294,12 +298,14 @@ public final class ComparedOperands {
 
     /** Whether an operand has the type TEXT, whose blanks count beside a CHAR(n). Those of a VARCHAR do not. */
     private boolean isText(Side side) {
-        if (side.isOpen() || side.type() != SqlType.STRING || expressions.typedText(side.scalar()) != null) {
+        if (side.isOpen()
+                || side.type() != SqlType.STRING
+                || expressions.spelling().typedText(side.scalar()) != null) {
             return false;
         }
         String declared = side.written() instanceof Expression.Cast cast
                 ? cast.type().name()
-                : expressions.declaredType(side.scalar());
+                : expressions.spelling().declaredType(side.scalar());
         return declared == null
                 ? side.scalar() instanceof Scalar.Call
                         && types.forms().of(side.scalar()).equals(ValueForm.NONE)
@@ -373,7 +379,7 @@ public final class ComparedOperands {
                         : scalar;
             case BINARY ->
                 expressions.keyType(other.scalar()) == null
-                        ? new Scalar.Call(expressions.bytesBeside(other.scalar()), List.of(scalar))
+                        ? new Scalar.Call(expressions.spelling().bytesBeside(other.scalar()), List.of(scalar))
                         : scalar;
             default ->
                 other.scalar().isConstant()

@@ -99,7 +99,7 @@ final class ConcatenationBinder {
 
     private Scalar bytes(Side side, Side other) {
         expressions.binding().parameters().expect(side.written(), SqlType.BINARY, null);
-        return new Scalar.Call(expressions.bytesBeside(other.scalar()), List.of(side.scalar()));
+        return new Scalar.Call(expressions.spelling().bytesBeside(other.scalar()), List.of(side.scalar()));
     }
 
     private Scalar text(Side side) {

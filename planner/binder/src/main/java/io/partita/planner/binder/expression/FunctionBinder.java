@@ -212,13 +212,15 @@ public final class FunctionBinder {
             case BEGINS_WITH, CONTAINS -> search(call, function);
             case MAP -> map(call);
             case NULLIF ->
-                expressions.drawnOnce(expressions.bindAll(arguments), operands -> nullIfEqual(arguments, operands));
+                expressions
+                        .cases()
+                        .drawnOnce(expressions.bindAll(arguments), operands -> nullIfEqual(arguments, operands));
             case COALESCE -> expressions.common().call(function, arguments, expressions.bindAll(arguments));
             case REMAINDER ->
                 new Scalar.Call(
                         function,
                         arguments.stream()
-                                .map(argument -> expressions.number(argument, expressions.bind(argument)))
+                                .map(argument -> expressions.arithmetic().number(argument, expressions.bind(argument)))
                                 .toList());
             default -> new Scalar.Call(function, expressions.bindAll(arguments));
         };
@@ -228,14 +230,18 @@ public final class FunctionBinder {
         if (operands.get(0) instanceof Scalar.Argument
                 && binding.has(Meaning.STRICT_TYPES)
                 && written.get(0) instanceof Expression.Parameter) {
-            Scalar typed = expressions.typedAs(
-                    operands.get(0), operands.get(0), expressions.types().describe("", operands.get(1)));
+            Scalar typed = expressions
+                    .parameters()
+                    .typedAs(
+                            operands.get(0),
+                            operands.get(0),
+                            expressions.types().describe("", operands.get(1)));
             if (!typed.equals(operands.get(0))) {
                 return nullIfEqual(written, List.of(typed, operands.get(1)));
             }
         }
-        expressions.suggest(operands.get(0), operands.get(1));
-        expressions.suggest(operands.get(1), operands.get(0));
+        expressions.parameters().suggest(operands.get(0), operands.get(1));
+        expressions.parameters().suggest(operands.get(1), operands.get(0));
         Scalar first = expressions.numbers().beside(operands.get(0), operands.get(1));
         if (!first.equals(operands.get(0))) {
             return nullIfEqual(written, List.of(first, operands.get(1)));
@@ -283,7 +289,7 @@ public final class FunctionBinder {
     private Scalar search(FunctionCall call, ScalarFunctions function) {
         Scalar searched = expressions.bind(call.arguments().get(0));
         Scalar sought = expressions.bindValue(call.arguments().get(1));
-        expressions.expect(call.arguments().get(1), searched);
+        expressions.parameters().expect(call.arguments().get(1), searched);
         return new Scalar.Call(function, List.of(searched, sought));
     }
 
@@ -462,7 +468,7 @@ public final class FunctionBinder {
         Parameter parameter = signature.parameter(place);
         Scalar operand = switch (parameter.type()) {
             case "JSON" -> expressions.documents().json(argument, bound);
-            case "NUMBER" -> expressions.number(argument, bound);
+            case "NUMBER" -> expressions.arithmetic().number(argument, bound);
             case "STRING|NUMBER|BOOLEAN" ->
                 expressions
                         .coercion()

@@ -223,7 +223,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
             return null;
         }
         int leader = leader(values, value -> !value.isConstant());
-        boolean isUuid = expressions.typedText(values.get(leader)) == TypedText.UUID;
+        boolean isUuid = expressions.spelling().typedText(values.get(leader)) == TypedText.UUID;
         if (isTextOfDocument(values.get(leader))) {
             leader = leader(values, value -> !isTextOfDocument(value));
             if (leader < 0) {

@@ -118,8 +118,8 @@ final class PredicateBinder {
 
     private Scalar comparison(
             Comparison comparison, Expression writtenLeft, Scalar left, Expression writtenRight, Scalar right) {
-        expressions.expect(writtenLeft, right);
-        expressions.expect(writtenRight, left);
+        expressions.parameters().expect(writtenLeft, right);
+        expressions.parameters().expect(writtenRight, left);
         checkKey(left, writtenRight, right);
         checkKey(right, writtenLeft, left);
         ScalarFunctions function = ComparisonFunctions.of(comparison.operator());
@@ -196,13 +196,13 @@ final class PredicateBinder {
         Scalar high = operand(between.high(), constant);
         for (BoundOperand bound :
                 List.of(new BoundOperand(between.low(), low), new BoundOperand(between.high(), high))) {
-            expressions.expect(bound.expression(), operand);
+            expressions.parameters().expect(bound.expression(), operand);
             checkKey(operand, bound.expression(), bound.scalar());
             checkOrdered("BETWEEN", bound.expression(), bound.scalar());
         }
         List<Scalar> operands = List.of(operand, low, high);
         return between.symmetric()
-                ? expressions.drawnOnce(operands, drawn -> between(between, drawn))
+                ? expressions.cases().drawnOnce(operands, drawn -> between(between, drawn))
                 : between(between, operands);
     }
 
@@ -237,7 +237,7 @@ final class PredicateBinder {
             Scalar value = candidate instanceof Expression.Parameter parameter
                     ? binding.parameters().bind(parameter, spreads)
                     : operand(candidate, constant);
-            expressions.expect(candidate, operand);
+            expressions.parameters().expect(candidate, operand);
             checkKey(operand, candidate, value);
             operands.add(value);
         }
@@ -252,7 +252,8 @@ final class PredicateBinder {
                         && cast.type().element().map(CatalogOperands::form).isEmpty()
                         && cast.type()
                                 .element()
-                                .filter(element -> isReal(element) || expressions.hasOwnRules(element))
+                                .filter(element ->
+                                        isReal(element) || expressions.casts().hasOwnRules(element))
                                 .isEmpty()
                 ? cast.operand()
                 : in.collection();
@@ -267,7 +268,7 @@ final class PredicateBinder {
         Scalar elements = in.collection() instanceof Expression.Parameter parameter
                 ? elements(binding.parameters().bind(parameter, true))
                 : elements(in.collection());
-        expressions.expect(in.collection(), operand);
+        expressions.parameters().expect(in.collection(), operand);
         SqlType element = expressions
                 .types()
                 .forms()
@@ -361,9 +362,9 @@ final class PredicateBinder {
         Scalar left = expressions.bind(distinct.left());
         Expression writtenRight = expressions.quoted(distinct.right(), left);
         Scalar right = expressions.bind(writtenRight);
-        expressions.expect(distinct.left(), right);
-        expressions.expect(writtenRight, left);
-        Scalar same = expressions.drawnOnce(List.of(left, right), operands -> {
+        expressions.parameters().expect(distinct.left(), right);
+        expressions.parameters().expect(writtenRight, left);
+        Scalar same = expressions.cases().drawnOnce(List.of(left, right), operands -> {
             Scalar equal = equality(ScalarFunctions.EQUAL, List.of(distinct.left(), writtenRight), operands);
             return PredicateKinds.notDistinct(equal, operands.get(0), operands.get(1));
         });

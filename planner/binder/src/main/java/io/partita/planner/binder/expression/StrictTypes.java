@@ -32,7 +32,7 @@ public record StrictTypes(ExpressionBinder expressions) {
         boolean isUncertain = value.has(part -> part instanceof Scalar.Call call
                 ? call.function() instanceof CatalogFunction
                 : !(part instanceof Scalar.Constant || part instanceof Scalar.Now)
-                        && expressions.declaredType(part) == null);
+                        && expressions.spelling().declaredType(part) == null);
         return isUncertain
                 ? SqlType.ANY
                 : expressions.types().describe("", value).inItsForm().type();
@@ -75,7 +75,8 @@ public record StrictTypes(ExpressionBinder expressions) {
     /** The same for a value and the column of a subquery. */
     public void requireRelated(Expression written, Scalar value, ColumnDescription column) {
         if (applies()
-                && (column.table() == null || expressions.declaredType(column.table(), column.attribute()) != null)) {
+                && (column.table() == null
+                        || expressions.spelling().declaredType(column.table(), column.attribute()) != null)) {
             requireRelated(
                     type(written, value), column.certainType(), QueryErrorCode.UNKNOWN_FUNCTION, written.position());
         }

@@ -217,7 +217,9 @@ final class TimeBinder {
         return types.forms().of(count).isWhole()
                         || expressions.binding().options().hasDocumentRules()
                 ? count
-                : new Scalar.Call(CheckedNumber.WHOLE_DAYS, List.of(expressions.number(written, count)));
+                : new Scalar.Call(
+                        CheckedNumber.WHOLE_DAYS,
+                        List.of(expressions.arithmetic().number(written, count)));
     }
 
     private static boolean mayBeNumber(SqlType type) {

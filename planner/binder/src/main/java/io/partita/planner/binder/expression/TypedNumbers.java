@@ -387,7 +387,7 @@ public record TypedNumbers(ExpressionBinder expressions) {
         Expression term = call.arguments().get(0);
         String declared =
                 term instanceof Expression.PathExpression && call.over().isEmpty()
-                        ? expressions.declaredType(expressions.bind(term))
+                        ? expressions.spelling().declaredType(expressions.bind(term))
                         : null;
         if (!"NUMERIC".equals(declared) && !"DECIMAL".equals(declared)) {
             return sum;

@@ -35,8 +35,9 @@ record UnroundedValues(ExpressionBinder expressions) {
                         written,
                         function == ScalarFunctions.IN ? expressions.numbers().listed(bound) : bound);
         int column = function != ScalarFunctions.IN && bound.get(0).isConstant() ? 1 : 0;
-        String declared =
-                expressions.binding().has(Meaning.STRICT_TYPES) ? expressions.declaredType(bound.get(column)) : null;
+        String declared = expressions.binding().has(Meaning.STRICT_TYPES)
+                ? expressions.spelling().declaredType(bound.get(column))
+                : null;
         List<Scalar> operands = new ArrayList<>(compared);
         operands.add(0, operands.remove(column));
         for (int place = 0; declared != null && place < bound.size(); place++) {

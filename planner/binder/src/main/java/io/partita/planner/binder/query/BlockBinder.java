@@ -94,7 +94,7 @@ final class BlockBinder {
         List<Scalar> firstOf = ofOutputs.values(select.distinctOn());
         Scalar qualify = select.qualify().map(ofOutputs::condition).orElse(null);
         scope.rowMaker().ifPresent(call -> checkExpansion(call, order, firstOf));
-        relations.note(scope.correlation());
+        relations.note(scope.lookup().correlation());
         List<Scalar> outputs = new ArrayList<>(items.stream().map(Item::scalar).toList());
         starred.removeIf(source -> !isOpen
                 || source.star() == null
@@ -109,7 +109,7 @@ final class BlockBinder {
 
     /** Outer joins and grouping sets give NULL also for a column that has none in its table. */
     private ColumnDescription column(Item item) {
-        return groups.hasSets() || !scope.isInEveryRow(item.scalar())
+        return groups.hasSets() || !scope.fields().isInEveryRow(item.scalar())
                 ? item.column().required(false)
                 : item.column();
     }
@@ -129,7 +129,7 @@ final class BlockBinder {
     }
 
     private Scalar.Column otherAttributes(FromSource source) {
-        return scope.field(source, source.otherAttributes(), new Expression.NullLiteral(select.position()));
+        return scope.fields().field(source, source.otherAttributes(), new Expression.NullLiteral(select.position()));
     }
 
     private Scalar otherAttributes() {
@@ -164,12 +164,20 @@ final class BlockBinder {
         BoundRelation input = relation.get();
         if (picked.firstOf().isEmpty() && picked.qualify() == null && !query.withTies()) {
             return new BoundRelation.Block(
-                    input, scope.meanings(), where, grouping, windows, outputs, select.distinct(), terms, bounds);
+                    input,
+                    scope.fields().meanings(),
+                    where,
+                    grouping,
+                    windows,
+                    outputs,
+                    select.distinct(),
+                    terms,
+                    bounds);
         }
         return picked.of(
                 new BoundRelation.Block(
                         input,
-                        scope.meanings(),
+                        scope.fields().meanings(),
                         where,
                         grouping,
                         windows,
@@ -221,11 +229,11 @@ final class BlockBinder {
         starred.addAll(sources);
         for (FromSource source : sources) {
             if (star.qualifier().isEmpty()) {
-                scope.leading(source).forEach(shared -> places.putIfAbsent(shared, places.size()));
+                scope.common().leading(source).forEach(shared -> places.putIfAbsent(shared, places.size()));
             }
             for (int column : source.all()) {
                 ColumnDescription description = source.describe(column);
-                Scalar shared = star.qualifier().isEmpty() ? scope.merged(source, description.label()) : null;
+                Scalar shared = star.qualifier().isEmpty() ? scope.common().merged(source, description.label()) : null;
                 if (shared != null && merged.contains(shared)) {
                     continue;
                 } else if (shared != null) {
@@ -233,7 +241,7 @@ final class BlockBinder {
                 }
                 Expression written = new PathExpression(
                         new Identifier(description.label(), true, star.position()), List.of(), star.position());
-                Scalar field = shared == null ? scope.field(source, column, written) : shared;
+                Scalar field = shared == null ? scope.fields().field(source, column, written) : shared;
                 places.putIfAbsent(field, places.size());
                 items.add(new Item(field, description, Optional.empty()));
             }
@@ -259,9 +267,9 @@ final class BlockBinder {
 
     private String label(Expression expression, Scalar scalar) {
         if (expression instanceof PathExpression path
-                && !scope.isNameOfGroup(path.root())
+                && !scope.lookup().isNameOfGroup(path.root())
                 && scalar instanceof Scalar.Column column) {
-            String known = scope.describe(column).label();
+            String known = scope.fields().describe(column).label();
             if (!known.isEmpty()) {
                 return known;
             }

@@ -134,7 +134,7 @@ final class CommonColumn {
     static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
         SqlType type = common.type();
         if (branch.parameter() != null && binding.has(Meaning.STRICT_TYPES)) {
-            return new ExpressionBinder(binding, null).typedAs(branch.parameter(), value, common);
+            return new ExpressionBinder(binding, null).parameters().typedAs(branch.parameter(), value, common);
         }
         if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
             return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);

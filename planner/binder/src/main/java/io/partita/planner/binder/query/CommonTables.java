@@ -70,9 +70,10 @@ final class CommonTables {
                 RelationScope outer = around == null ? null : user;
                 Supplier<BoundRelation.Query> body = () ->
                         query.recursive() ? recursive(table, identity, before, outer) : plain(table, before, outer);
-                int reads = outer == null ? 0 : outer.readsFromWithin();
-                BoundRelation.Query bound = outer == null ? body.get() : outer.seeingFrom(around, body);
-                if (outer != null && outer.readsFromWithin() > reads) {
+                int reads = outer == null ? 0 : outer.lookup().readsFromWithin();
+                BoundRelation.Query bound =
+                        outer == null ? body.get() : outer.lookup().seeingFrom(around, body);
+                if (outer != null && outer.lookup().readsFromWithin() > reads) {
                     // Its rows depend on the outer row, so it is a derived table at each use.
                     return bound;
                 }

@@ -268,7 +268,7 @@ final class FromBinder {
                 condition instanceof Relation.Using using ? using.columns() : common(join, left, right);
         if (binding.has(Meaning.COLUMN_LISTS)) {
             names = names.stream().map(name -> asDeclared(name, left)).toList();
-            scope.lead(left.get(0), names);
+            scope.common().lead(left.get(0), names);
         }
         List<Scalar> equalities = new ArrayList<>();
         for (Identifier name : names) {
@@ -315,32 +315,33 @@ final class FromBinder {
         Scalar ofLeft = column(name, left);
         Scalar ofRight = column(name, right);
         Expression written = new Expression.PathExpression(name, List.of(), name.position());
-        scope.merge(
-                name.text(),
-                switch (kind) {
-                    case RIGHT -> ofRight;
-                    case FULL -> new Scalar.Call(ScalarFunctions.COALESCE, List.of(ofLeft, ofRight));
-                    default -> ofLeft;
-                },
-                Stream.concat(left.stream(), right.stream()).toList());
+        scope.common()
+                .merge(
+                        name.text(),
+                        switch (kind) {
+                            case RIGHT -> ofRight;
+                            case FULL -> new Scalar.Call(ScalarFunctions.COALESCE, List.of(ofLeft, ofRight));
+                            default -> ofLeft;
+                        },
+                        Stream.concat(left.stream(), right.stream()).toList());
         return new Scalar.Call(
                 ScalarFunctions.EQUAL, expressions.compared().of(List.of(written, written), List.of(ofLeft, ofRight)));
     }
 
     private Scalar column(Identifier name, List<FromSource> side) {
         for (FromSource source : side) {
-            Scalar merged = scope.merged(source, name.text());
+            Scalar merged = scope.common().merged(source, name.text());
             OptionalInt known = source.known(name);
             if (merged != null) {
                 return merged;
             } else if (known.isPresent()) {
                 source.requireOne(known.getAsInt(), name.position());
-                return scope.field(source, known.getAsInt(), new NullLiteral(name.position()));
+                return scope.fields().field(source, known.getAsInt(), new NullLiteral(name.position()));
             }
         }
         if (side.size() == 1 && side.get(0) instanceof FromSource.OfTable table) {
             int column = table.column(new Scalar.Attribute(Path.of(table.scope().attribute(name))));
-            return scope.field(table, column, new NullLiteral(name.position()));
+            return scope.fields().field(table, column, new NullLiteral(name.position()));
         }
         throw BindingRefusals.invalid("one side of this join has no column " + name.text(), name.position());
     }

@@ -208,14 +208,14 @@ final class GroupBinder {
     /** An aggregate that reads only columns of the queries around belongs to them. */
     private Scalar aggregate(FunctionCall written, AggregateFunction function) {
         FunctionCall call = OrderedSetBinder.binds(function) ? OrderedSetBinder.rewritten(written, function) : written;
-        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
-        AggregateCall bound =
-                scope.owners(owners, () -> expressions.coercion().outsideCondition(() -> call(call, function)));
+        Set<NameLookup.Owner> owners = EnumSet.noneOf(NameLookup.Owner.class);
+        AggregateCall bound = scope.lookup()
+                .owners(owners, () -> expressions.coercion().outsideCondition(() -> call(call, function)));
         boolean isOwn = owners.isEmpty()
-                || owners.contains(RelationScope.Owner.THIS)
-                || (owners.contains(RelationScope.Owner.EITHER) && allowed != Allowed.NOTHING);
+                || owners.contains(NameLookup.Owner.THIS)
+                || (owners.contains(NameLookup.Owner.EITHER) && allowed != Allowed.NOTHING);
         if (!isOwn) {
-            return scope.aggregateOfOuter(written);
+            return scope.lookup().aggregateOfOuter(written);
         }
         requireAllowed(Allowed.AGGREGATES, "an aggregate", call);
         if (function == AggregateFunction.GROUPING) {
@@ -234,13 +234,14 @@ final class GroupBinder {
                 .aggregated(
                         function,
                         bound.operands(),
-                        scope.field(
-                                bound,
-                                () -> new BoundField.Grouped(keys.size() + column),
-                                new ColumnDescription("", type(bound.function(), bound.operands()), null, null)
-                                        .withForm(types.forms().of(bound.function(), bound.operands()))
-                                        .withOrigin(types.originOf(bound.operands())),
-                                call));
+                        scope.fields()
+                                .field(
+                                        bound,
+                                        () -> new BoundField.Grouped(keys.size() + column),
+                                        new ColumnDescription("", type(bound.function(), bound.operands()), null, null)
+                                                .withForm(types.forms().of(bound.function(), bound.operands()))
+                                                .withOrigin(types.originOf(bound.operands())),
+                                        call));
     }
 
     /** Returns the variant of an aggregate for the type of its operand. */
@@ -308,11 +309,13 @@ final class GroupBinder {
         return switch (taken.get(0)) {
             // Only SUM keeps the type REAL.
             case N ->
-                expressions.number(
-                        written,
-                        function == AggregateFunction.SUM
-                                ? operand
-                                : expressions.numbers().converted(operand, SqlType.DOUBLE));
+                expressions
+                        .arithmetic()
+                        .number(
+                                written,
+                                function == AggregateFunction.SUM
+                                        ? operand
+                                        : expressions.numbers().converted(operand, SqlType.DOUBLE));
             case BOOL -> expressions.coercion().requiredTruth(written, operand);
             default -> expressions.coercion().asText(expressions.coercion().named(written, operand));
         };
@@ -412,15 +415,16 @@ final class GroupBinder {
         }
         if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
             BoundField grouped = new BoundField.Grouped(key);
-            return scope.field(
-                    grouped,
-                    () -> grouped,
-                    new ColumnDescription("", types.of(scalar), null, null)
-                            .withForm(types.forms().of(scalar))
-                            .withOrigin(types.originOf(List.of(scalar))),
-                    written(scalar));
+            return scope.fields()
+                    .field(
+                            grouped,
+                            () -> grouped,
+                            new ColumnDescription("", types.of(scalar), null, null)
+                                    .withForm(types.forms().of(scalar))
+                                    .withOrigin(types.originOf(List.of(scalar))),
+                            written(scalar));
         }
-        if (scalar instanceof Scalar.Column column && scope.isOfRow(column)) {
+        if (scalar instanceof Scalar.Column column && scope.fields().isOfRow(column)) {
             if (isDetermined(column)) {
                 return determined(column);
             }
@@ -454,21 +458,23 @@ final class GroupBinder {
     /** The key of such a group is none of its values. The group shows one of them, unless its grouping set leaves the key out. */
     private Scalar oneOfGroup(Scalar value, int key) {
         AggregateCall call = AggregateCall.oneOf(value, !expressions.ignoresCase(value));
-        Scalar shown = scope.field(
-                call,
-                () -> new BoundField.Grouped(keys.size() + calls.indexOf(call)),
-                types.describe("", value),
-                written(value));
-        Scalar length = scope.field(
-                new BoundField.Grouped(key),
-                expressions.ignoresCase(value) ? SqlType.STRING : SqlType.NUMBER,
-                written(value));
+        Scalar shown = scope.fields()
+                .field(
+                        call,
+                        () -> new BoundField.Grouped(keys.size() + calls.indexOf(call)),
+                        types.describe("", value),
+                        written(value));
+        Scalar length = scope.fields()
+                .field(
+                        new BoundField.Grouped(key),
+                        expressions.ignoresCase(value) ? SqlType.STRING : SqlType.NUMBER,
+                        written(value));
         return ScalarFunctions.CASE.of(ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(length)), shown);
     }
 
     /** Whether every grouping set has the whole primary key of the table of a column. */
     boolean isDetermined(Scalar.Column column) {
-        List<Integer> key = scope.primaryKey(column).stream()
+        List<Integer> key = scope.fields().primaryKey(column).stream()
                 .map(expressions::groupKey)
                 .map(keys::indexOf)
                 .toList();
@@ -477,7 +483,7 @@ final class GroupBinder {
 
     /** Makes such a column one more key, which leaves the groups as they are. */
     private Scalar determined(Scalar.Column column) {
-        scope.relyOnKey(column);
+        scope.fields().relyOnKey(column);
         int key = addKey(column);
         sets = sets.stream()
                 .map(set -> Stream.concat(set.stream(), Stream.of(key)).toList())
@@ -494,19 +500,23 @@ final class GroupBinder {
 
     /** What a subquery is compared with is of the group; what it reads of the rows around it is found with its stage. */
     private Scalar subqueryOfGroup(Scalar.Column column) {
-        BoundField subquery = scope.subquery(column);
+        BoundField subquery = scope.fields().asSubquery(column);
         if (subquery instanceof BoundField.In in) {
-            return scope.field(
-                    new BoundField.In(ofGroup(in.operands()), in.query()), SqlType.BOOLEAN, scope.written(column));
+            return scope.fields()
+                    .field(
+                            new BoundField.In(ofGroup(in.operands()), in.query()),
+                            SqlType.BOOLEAN,
+                            scope.written(column));
         } else if (subquery instanceof BoundField.Quantified quantified) {
-            return scope.field(
-                    new BoundField.Quantified(
-                            ofGroup(quantified.operand()),
-                            quantified.operator(),
-                            quantified.quantifier(),
-                            quantified.query()),
-                    SqlType.BOOLEAN,
-                    scope.written(column));
+            return scope.fields()
+                    .field(
+                            new BoundField.Quantified(
+                                    ofGroup(quantified.operand()),
+                                    quantified.operator(),
+                                    quantified.quantifier(),
+                                    quantified.query()),
+                            SqlType.BOOLEAN,
+                            scope.written(column));
         }
         return column;
     }

@@ -23,11 +23,11 @@ record GroupNames(RelationScope scope, ExpressionBinder expressions) {
                             "the number of an item takes no name; write its expression", named.position());
                 }
                 Scalar key = expressions.bind(named.key());
-                scope.nameOfGroup(named.name(), () -> key);
+                scope.lookup().nameOfGroup(named.name(), () -> key);
                 keys.add(new Query.GroupKeys(List.of(named.key()), named.position()));
             } else if (item instanceof Query.GroupAs group) {
                 // Only a statement that uses the name collects the rows.
-                scope.nameOfGroup(group.name(), () -> expressions.bind(rows(group.position())));
+                scope.lookup().nameOfGroup(group.name(), () -> expressions.bind(rows(group.position())));
             } else {
                 keys.add(item);
             }

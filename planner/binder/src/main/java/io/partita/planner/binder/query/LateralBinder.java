@@ -181,8 +181,11 @@ final class LateralBinder {
             Identifier name, Relation source, Optional<Expression> on, Supplier<BoundRelation> left, boolean isOuter) {
         Query query = where(source, on);
         BoundRelation.Query bound = relations.open(query, scope);
-        Scalar rows = scope.field(
-                new BoundField.Rows(bound.relation()), SqlType.LIST, new Expression.NullLiteral(query.position()));
+        Scalar rows = scope.fields()
+                .field(
+                        new BoundField.Rows(bound.relation()),
+                        SqlType.LIST,
+                        new Expression.NullLiteral(query.position()));
         List<Scalar> columns = IntStream.range(0, bound.relation().width())
                 .mapToObj(i -> ScalarFunctions.STEP.of(
                         BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(String.valueOf(i)))))
@@ -221,9 +224,9 @@ final class LateralBinder {
     }
 
     BoundCall bind(TableFunction function) {
-        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
-        ElementSource source = scope.owners(owners, () -> elements(function.call()));
-        return new BoundCall(function, source, owners.contains(RelationScope.Owner.THIS));
+        Set<NameLookup.Owner> owners = EnumSet.noneOf(NameLookup.Owner.class);
+        ElementSource source = scope.lookup().owners(owners, () -> elements(function.call()));
+        return new BoundCall(function, source, owners.contains(NameLookup.Owner.THIS));
     }
 
     Supplier<BoundRelation> function(BoundCall call, Supplier<BoundRelation> left, boolean isOuter) {

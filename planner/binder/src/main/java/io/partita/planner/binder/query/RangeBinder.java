@@ -31,8 +31,8 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
         if (relation instanceof Relation.TableReference named
                 && named.index().isEmpty()
                 && !commonTables.has(named.table())
-                && (scope.isNameOfGroup(named.table())
-                        || (scope.isVariable(named.table()) && !isStored(named.table())))) {
+                && (scope.lookup().isNameOfGroup(named.table())
+                        || (scope.lookup().isVariable(named.table()) && !isStored(named.table())))) {
             return new Relation.Unnested(
                     Relation.Ranging.BARE,
                     new Expression.PathExpression(

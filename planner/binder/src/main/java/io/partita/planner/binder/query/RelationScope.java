@@ -1,128 +1,82 @@
 package io.partita.planner.binder.query;
 
 import io.partita.engine.api.expression.Path;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
-import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
-import io.partita.planner.binder.bound.BoundField;
-import io.partita.planner.binder.bound.OpenStar;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.context.BindingRefusals;
-import io.partita.planner.binder.expression.ScalarTypes;
+import io.partita.planner.binder.query.QueryFields.SourceColumn;
 import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.KeyType;
 import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.binder.syntax.PathSteps;
-import io.partita.planner.catalog.names.NameClash;
-import io.partita.planner.catalog.names.StatementNames;
-import io.partita.planner.catalog.names.UnsampledName.Use;
-import io.partita.planner.catalog.sample.MemberNames;
 import io.partita.planner.catalog.table.SqlTable;
-import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
-import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.function.GeneratedSeries;
-import io.partita.planner.values.limit.PlanningWork;
-import io.partita.planner.values.session.Execution;
-import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import io.partita.planner.values.type.ValueOrigin;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The names of one SELECT over any number of sources, and its fields.
- *
- * <p>A name is looked for among the columns that are known here, then in the queries around, and is otherwise an
- * attribute of the only table there is. {@link NameClash} decides between a table and a column of the same name.
- */
+/** The sources of one SELECT, and what its scalars read of them. {@link NameLookup} resolves its names to {@link QueryFields}. */
 final class RelationScope implements Scope {
-    private final StatementNames names;
     private final Binding binding;
-    private final PlanningWork work;
-    private final Map<Identifier, Supplier<Scalar>> groupNames = new LinkedHashMap<>();
-    private final Map<Scalar, DocumentPlace> outerPlaces = new HashMap<>();
 
+    private final QueryFields fields;
+    private final CommonColumns common = new CommonColumns();
+    private final NameLookup lookup;
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
-    private final boolean isImplied;
-    private @Nullable PathExpression correlation;
-    private boolean isHidden;
     private boolean hasSqlRows;
     private boolean hasDocumentRows;
-    private int readsFromWithin;
     private final List<FromSource> sources = new ArrayList<>();
-    private final List<Field> fields = new ArrayList<>();
-    private final Map<SourceColumn, Scalar.Column> fieldsOfSources = new HashMap<>();
-    private final Map<String, Scalar> merged = new HashMap<>();
-    private final Map<NamedColumn, Scalar> mergedOfSources = new HashMap<>();
-    private final Map<FromSource, List<Identifier>> leading = new HashMap<>();
     private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
     private @Nullable SubqueryBinder subqueries;
-
-    /** Whose names have been resolved since {@link #owners} began to watch, also for subqueries. */
-    private Set<Owner> resolved = EnumSet.noneOf(Owner.class);
-
-    /** The query that a name belongs to. */
-    enum Owner {
-        THIS,
-        OUTER,
-        /** The query around has the name, but items of a document table of this query may have it too. */
-        EITHER
-    }
-
-    /**
-     * @param meaning asked for once all sources are complete
-     * @param written what the statement calls it
-     */
-    private record Field(Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {}
-
-    private record NamedColumn(FromSource source, String name) {}
-
-    /** A column of a source. */
-    private record SourceColumn(FromSource source, int column) {}
 
     /**
      * @param outer the scope of the query around this one, or null
      * @param isImplied whether the statement has a join with that query, of which the binder has made this subquery
      */
     RelationScope(Binding binding, @Nullable RelationScope outer, boolean isImplied) {
-        this.isImplied = isImplied;
-        this.names = binding.names();
         this.binding = binding;
-        this.work = binding.work();
-        this.members = new MemberBinder(binding, this::describe);
+        this.fields = new QueryFields(binding, sources);
+        this.members = new MemberBinder(binding, fields::describe);
         this.outer = outer;
+        this.lookup = new NameLookup(this, binding, outer == null ? null : outer.lookup, isImplied);
+    }
+
+    QueryFields fields() {
+        return fields;
+    }
+
+    CommonColumns common() {
+        return common;
+    }
+
+    NameLookup lookup() {
+        return lookup;
+    }
+
+    boolean allowsAggregates() {
+        return Objects.requireNonNull(groups).allowsAggregates();
     }
 
     void use(GroupBinder groupBinder, SubqueryBinder subqueryBinder) {
         this.groups = groupBinder;
         this.subqueries = subqueryBinder;
     }
-
-    // ---- sources ----
 
     /**
      * Adds a source behind the others.
@@ -159,56 +113,6 @@ final class RelationScope implements Scope {
         throw BindingRefusals.starOfUnknownTable(name);
     }
 
-    /** Lets the bare name of a column that a join has in common stand for one value. */
-    void merge(String name, Scalar value, List<FromSource> joined) {
-        joined.forEach(source -> mergedOfSources.put(new NamedColumn(source, name), value));
-        merged.put(name, value);
-    }
-
-    /** Notes the columns that a join has in common. They come before those of the joins within it. */
-    void lead(FromSource first, List<Identifier> common) {
-        leading.computeIfAbsent(first, source -> new ArrayList<>()).addAll(0, common);
-    }
-
-    /** The common columns of the joins that begin with a source. */
-    List<Scalar> leading(FromSource source) {
-        return leading.getOrDefault(source, List.of()).stream()
-                .map(name -> merged(source, name.text()))
-                .toList();
-    }
-
-    /** The value of a column that a join of this source has in common, or null. */
-    @Nullable
-    Scalar merged(FromSource source, String name) {
-        return mergedOfSources.get(new NamedColumn(source, name));
-    }
-
-    /** Lets a name of GROUP BY stand for a key or for the rows of a group, wherever an aggregate may stand. */
-    void nameOfGroup(Identifier name, Supplier<Scalar> value) {
-        if (groupName(name).isPresent()) {
-            throw BindingRefusals.invalid(
-                    "GROUP BY gives the name " + name.text() + " twice; choose another", name.position());
-        }
-        groupNames.put(name, value);
-    }
-
-    private Optional<Identifier> groupName(Identifier name) {
-        return groupNames.keySet().stream()
-                .filter(each -> FromSource.matches(each, name))
-                .findFirst();
-    }
-
-    /** Whether GROUP BY has given a name, here or around. */
-    boolean isNameOfGroup(Identifier name) {
-        return groupName(name).isPresent() || (outer != null && outer.isNameOfGroup(name));
-    }
-
-    /** Whether a name ranges over values, here or around. */
-    boolean isVariable(Identifier name) {
-        return sources.stream().anyMatch(source -> source instanceof FromSource.OfValues && source.isNamed(name))
-                || (outer != null && outer.isVariable(name));
-    }
-
     /** Lets the call of a function that makes rows stand for the only column of a source. */
     void makesRows(FunctionCall call, FromSource source) {
         madeRows.put(call, source);
@@ -219,483 +123,15 @@ final class RelationScope implements Scope {
         return madeRows.keySet().stream().findFirst();
     }
 
-    // ---- fields ----
-
-    /** The field that a column of a source is. */
-    Scalar.Column field(FromSource source, int column, Expression written) {
-        work.add(1);
-        return fieldsOfSources.computeIfAbsent(
-                new SourceColumn(source, column),
-                identity -> add(new Field(
-                        identity,
-                        () -> new BoundField.Input(offset(source) + column),
-                        source.describe(column),
-                        written)));
-    }
-
-    /** A field that is no column of a source. */
-    Scalar.Column field(BoundField meaning, SqlType type, Expression written) {
-        return field(meaning, () -> meaning, type, written);
-    }
-
-    /** A field whose meaning is known only when the statement is. */
-    Scalar.Column field(Object identity, Supplier<BoundField> meaning, SqlType type, Expression written) {
-        return field(identity, meaning, new ColumnDescription("", type, null, null), written);
-    }
-
-    Scalar.Column field(Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {
-        for (int i = 0; i < fields.size(); i++) {
-            if (fields.get(i).identity().equals(identity)) {
-                return new Scalar.Column(i);
-            }
-        }
-        return add(new Field(identity, meaning, column, written));
-    }
-
-    private Scalar.Column add(Field field) {
-        fields.add(field);
-        return new Scalar.Column(fields.size() - 1);
-    }
-
-    private int offset(FromSource source) {
-        int offset = 0;
-        for (FromSource each : sources) {
-            if (each == source) {
-                return offset;
-            }
-            offset += each.width();
-        }
-        throw new IllegalStateException("no source of this scope");
-    }
-
-    /** What all fields mean, now that the sources are complete. */
-    List<BoundField> meanings() {
-        return fields.stream().map(field -> field.meaning().get()).toList();
-    }
-
-    ColumnDescription describe(Scalar.Column field) {
-        return fields.get(field.index()).column();
-    }
-
     /** The column that a scalar reads unchanged: a field, or a member of a field that holds a row. */
     Optional<ColumnDescription> origin(Scalar scalar) {
-        return Optional.ofNullable(scalar instanceof Scalar.Column field ? describe(field) : members.describe(scalar));
-    }
-
-    /** Whether a scalar is a column of a source that no outer join fills with NULL. */
-    boolean isInEveryRow(Scalar scalar) {
-        return scalar instanceof Scalar.Column field
-                && fields.get(field.index()).identity() instanceof SourceColumn of
-                && !of.source().isOptional();
-    }
-
-    /** Whether a field is read of a row, so that it has no meaning for a group of rows. */
-    boolean isOfRow(Scalar.Column field) {
-        return fields.get(field.index()).identity() instanceof SourceColumn;
-    }
-
-    /** The fields of the primary key of the table that a field is read of; empty if its source is no table. */
-    List<Scalar> primaryKey(Scalar.Column field) {
-        if (!(fields.get(field.index()).identity() instanceof SourceColumn of)
-                || !(of.source() instanceof FromSource.OfTable table)) {
-            return List.of();
-        }
-        return table.scope().table().primaryKey().stream()
-                .<Scalar>map(key -> field(table, table.column(new Scalar.Attribute(Path.of(key))), written(field)))
-                .toList();
-    }
-
-    /** Notes that the query takes a field as determined by the primary key of its table. */
-    void relyOnKey(Scalar.Column field) {
-        if (fields.get(field.index()).identity() instanceof SourceColumn of
-                && of.source() instanceof FromSource.OfTable table) {
-            binding.definitions().addKey(table.scope().table());
-        }
-    }
-
-    /** What a field stands for that is a subquery, or null. */
-    @Nullable
-    BoundField subquery(Scalar.Column field) {
-        Object identity = fields.get(field.index()).identity();
-        return identity instanceof BoundField.In || identity instanceof BoundField.Quantified
-                ? (BoundField) identity
-                : null;
+        return Optional.ofNullable(
+                scalar instanceof Scalar.Column field ? fields.describe(field) : members.describe(scalar));
     }
 
     @Override
     public Expression written(Scalar.Column field) {
-        return fields.get(field.index()).written();
-    }
-
-    // ---- names ----
-
-    @Override
-    public Scalar resolve(PathExpression path) {
-        Scalar found = find(path);
-        if (found == null) {
-            found = assume(path);
-        }
-        if (found == null) {
-            throw unknown(path);
-        }
-        return found;
-    }
-
-    /** What is known under this name, here or around. */
-    private @Nullable Scalar find(PathExpression path) {
-        if (isHidden) {
-            return ofOuter(Objects.requireNonNull(outer).find(path), path);
-        }
-        Scalar found = ofGroup(path);
-        boolean isRowHidden = found == null && isRowHidden(path);
-        if (found == null && !isRowHidden) {
-            found = qualified(path);
-        }
-        if (found == null && !isOfOuterTable(path)) {
-            found = unqualified(path);
-        }
-        if (found == null && !isRowHidden) {
-            found = ownRow(path);
-        }
-        if (found != null) {
-            resolved.add(Owner.THIS);
-        }
-        if (found != null || outer == null) {
-            return found;
-        }
-        Scalar ofOuter = ofOuter(outer.find(path), path);
-        if (ofOuter != null && outer.nearest(path.root()).isEmpty()) {
-            refuseRival(path, null);
-        }
-        return ofOuter;
-    }
-
-    /**
-     * Refuses a name that was found elsewhere, if an item of one of these tables may have it although the sample does not.
-     *
-     * @param owner the source of this query that has the name, or null for one of a query around. In a join, only a table that gets a value under that name is in doubt
-     */
-    private void refuseRival(PathExpression path, @Nullable FromSource owner) {
-        for (FromSource source : binding.views().isEmpty() ? sources : List.<FromSource>of()) {
-            if (!source.equals(owner)
-                    && source instanceof FromSource.OfTable table
-                    && table.scope().view() == null
-                    && (owner == null
-                            || names.isAssigned(
-                                    table.scope().table(), path.root().text()))
-                    && names.mayHaveUnsampled(table.scope().table())) {
-                String name = path.root().text();
-                String other = Optional.ofNullable(owner)
-                        .or(() -> visible()
-                                .filter(each -> each.sampled(path.root()).isPresent())
-                                .findFirst())
-                        .map(each -> each.name().text())
-                        .orElse("…");
-                throw new QueryException(
-                        QueryErrorCode.AMBIGUOUS_NAME,
-                        name + " can mean " + other + "." + name + ", or "
-                                + source.name().text() + "." + name
-                                + " of the items outside its sample; write the one that is meant",
-                        path.position());
-            }
-        }
-    }
-
-    private @Nullable Scalar ofGroup(PathExpression path) {
-        return groupNames.isEmpty() || !Objects.requireNonNull(groups).allowsAggregates()
-                ? null
-                : groupName(path.root())
-                        .map(name -> groupNames.get(name).get())
-                        .filter(value ->
-                                !isOfTable(path, nearest(path.root()), Stream.of(new ScalarTypes(this).of(value))))
-                        .map(value -> path.steps().isEmpty() ? value : stepInto(value, path.steps()))
-                        .orElse(null);
-    }
-
-    /** The sources whose names are seen here, the innermost first. */
-    private Stream<FromSource> visible() {
-        return Stream.iterate(this, Objects::nonNull, scope -> scope.outer)
-                .filter(scope -> !scope.isHidden)
-                .flatMap(scope -> scope.sources.stream());
-    }
-
-    private Optional<FromSource> nearest(Identifier name) {
-        return visible().filter(source -> source.isNamed(name)).findFirst();
-    }
-
-    private Optional<FromSource> own(Identifier name) {
-        return sources.stream().filter(source -> source.isNamed(name)).findFirst();
-    }
-
-    /** Whether the name of a source of this query means a column of another source, here or around. */
-    private boolean isRowHidden(PathExpression path) {
-        Identifier name = path.root();
-        FromSource named = NameClash.qualifiedColumn(path) == null ? own(name).orElse(null) : null;
-        // GROUP AS asks for the row by the very identifier that stands in FROM.
-        if (named == null || named.name().equals(name)) {
-            return false;
-        } else if (named.knownType(name).isPresent()) {
-            return shared(name) != null;
-        }
-        // An undeclared attribute hides the name of a table, but no alias.
-        boolean isAlias =
-                !(named instanceof FromSource.OfTable table && table.scope().isOwnName(name));
-        return visible()
-                .filter(source -> !(source instanceof FromSource.OfValues && source.isNamed(name)))
-                .flatMap(source -> (isAlias ? source.knownType(name) : source.sampledType(name)).stream())
-                .anyMatch(type -> NameClash.hidesRow(path, type));
-    }
-
-    /** Whether a path begins with a table of a query around, although a column of this query may have its name. */
-    private boolean isOfOuterTable(PathExpression path) {
-        if (outer == null
-                || NameClash.qualifiedColumn(path) == null
-                || own(path.root()).isPresent()) {
-            return false;
-        }
-        return (isImplied && outer.own(path.root()).isPresent())
-                || isOfTable(
-                        path,
-                        outer.nearest(path.root()),
-                        sources.stream().flatMap(source -> source.knownType(path.root()).stream()));
-    }
-
-    /** Whether a path names a column of a table, and no member of the values that have the name of that table. */
-    private boolean isOfTable(PathExpression path, Optional<FromSource> table, Stream<SqlType> values) {
-        Identifier column = NameClash.qualifiedColumn(path);
-        return column != null
-                && table.isPresent()
-                && values.noneMatch(type -> NameClash.isMember(
-                        path, type, table.get().sampledType(column).isPresent(), binding.has(Meaning.JSON_VALUES)));
-    }
-
-    private @Nullable Scalar qualified(PathExpression path) {
-        for (FromSource source : sources) {
-            if (source.isNamed(path.root())) {
-                Scalar found = within(source, path);
-                if (found != null) {
-                    return found;
-                }
-            }
-        }
-        return null;
-    }
-
-    /** {@code source.column.step}, or the source itself. */
-    private @Nullable Scalar within(FromSource source, PathExpression path) {
-        if (source instanceof FromSource.OfTable table) {
-            Scalar output = table.scope().resolve(path);
-            return field(source, table.column(output), path);
-        }
-        if (path.steps().isEmpty()
-                || (path.beginsWithArrow() && source.known(path.root()).isPresent())) {
-            return null;
-        }
-        if (!(path.steps().get(0) instanceof NameStep first)) {
-            return null;
-        }
-        OptionalInt column = source.known(first.name());
-        if (source instanceof FromSource.OfValues values && (column.isEmpty() || !values.isOfSql())) {
-            checkMember(values.describe(0), path);
-            return column(source, 0, path, 0);
-        }
-        return column.isEmpty() ? rare(source, first.name(), path, 1) : column(source, column.getAsInt(), path, 1);
-    }
-
-    /** A member of a number or a text is missing in every row, so the list of columns has probably been left out of the alias. */
-    private void checkMember(ColumnDescription value, PathExpression path) {
-        if (StatementNames.isDotted(path) && !NameClash.mayHaveMembers(value.certainType())) {
-            String variable = path.root().text();
-            String column = NameClash.qualifiedColumn(path).text();
-            String message = variable + " has no column or member " + column + "; write " + variable
-                    + " alone, or name its column: AS " + variable + " (" + column + ")";
-            if (hasOnlySqlTables()
-                    ? binding.hasOnSqlTables(Meaning.DECLARED_NAMES)
-                    : binding.has(Meaning.DECLARED_NAMES)) {
-                throw new QueryException(QueryErrorCode.UNKNOWN_COLUMN, message, path.position());
-            }
-            binding.warnings().add(new Execution.Warning(Execution.Warning.UNKNOWN_NAME, message));
-        }
-    }
-
-    /** An attribute that the star of a derived table has no column for, or null if it can have none of this name. */
-    private @Nullable Scalar rare(FromSource source, Identifier name, PathExpression path, int from) {
-        OpenStar star = source.star();
-        if (star == null
-                || star.tables().stream()
-                        .anyMatch(table -> names.find(table, name).isPresent())) {
-            return null;
-        }
-        Scalar value = OpenStar.attribute(
-                field(source, source.otherAttributes(), path),
-                from == 0 ? names.use(star.tables(), path, Use.READ) : names.use(star.tables(), name, Use.READ));
-        return from == path.steps().size()
-                ? value
-                : PathSteps.stepInto(
-                        value, path.steps().subList(from, path.steps().size()));
-    }
-
-    @Override
-    public boolean hasColumn(Identifier qualifier, Identifier column) {
-        return sources.stream()
-                        .anyMatch(source -> source.isNamed(qualifier)
-                                && source.known(column).isPresent())
-                || (outer != null && outer.hasColumn(qualifier, column));
-    }
-
-    /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
-    @Override
-    public boolean knows(Identifier name) {
-        return groupName(name).isPresent()
-                || sources.stream()
-                        .anyMatch(source ->
-                                source.isNamed(name) || source.sampled(name).isPresent())
-                || (outer != null && outer.knows(name));
-    }
-
-    /** The value of a column that a join has in common, or null. */
-    private @Nullable Scalar shared(Identifier name) {
-        Scalar shared = merged.get(name.text());
-        if (shared == null && !name.quoted()) {
-            shared = leading.values().stream()
-                    .flatMap(List::stream)
-                    .map(Identifier::text)
-                    .filter(name.text()::equalsIgnoreCase)
-                    .findFirst()
-                    .map(merged::get)
-                    .orElse(null);
-        }
-        return shared;
-    }
-
-    private @Nullable Scalar unqualified(PathExpression path) {
-        if (StatementNames.isDotted(path) && own(path.root()).isEmpty()) {
-            sources.forEach(source -> checkDot(source, path));
-        } else if (StatementNames.isDotted(path)) {
-            sources.forEach(source ->
-                    source.known(path.root()).ifPresent(column -> checkMember(source.describe(column), path)));
-        }
-        Scalar shared = shared(path.root());
-        if (shared != null) {
-            return path.steps().isEmpty() ? shared : PathSteps.stepInto(shared, path.steps());
-        }
-        List<FromSource> owners = sources.stream()
-                .filter(source -> source.known(path.root()).isPresent())
-                .toList();
-        if (owners.isEmpty() && !isQualifierAround(path)) {
-            owners = sources.stream()
-                    .filter(source -> source.sampled(path.root()).isPresent())
-                    .toList();
-        }
-        if (owners.size() > 1) {
-            throw ambiguous(path, owners);
-        } else if (owners.size() == 1) {
-            refuseRival(path, owners.get(0));
-        }
-        return owners.isEmpty()
-                ? member(path, place -> place.knownShape(binding))
-                : column(owners.get(0), owners.get(0).sampled(path.root()).getAsInt(), path, 0);
-    }
-
-    /** The member of the elements of one source that a name means, if a sample shows it; or null. */
-    private @Nullable Scalar member(PathExpression path, Function<DocumentPlace, MemberNames> sample) {
-        Identifier name = path.root();
-        List<FromSource> owners = nearest(name).isPresent()
-                ? List.of()
-                : sources.stream()
-                        .filter(source -> source instanceof FromSource.OfValues
-                                && sample.apply(source.place(0)).names().contains(name.text()))
-                        .toList();
-        if (owners.size() > 1) {
-            throw ambiguous(path, owners);
-        }
-        return owners.isEmpty()
-                ? null
-                : stepInto(
-                        field(owners.get(0), 0, path),
-                        Stream.concat(Stream.of(new NameStep(name, name.position())), path.steps().stream())
-                                .toList());
-    }
-
-    /** Reports a dot after a column that has no members, where the statement has likely left a table out. */
-    private void checkDot(FromSource source, PathExpression path) {
-        if (source instanceof FromSource.OfTable table) {
-            names.checkDot(table.scope().table(), path);
-        } else {
-            source.known(path.root())
-                    .ifPresent(column -> names.checkDot(source.describe(column), path, binding.catalog()::table));
-        }
-    }
-
-    /** Whether a path begins with the name of a table of an outer query, which no undeclared attribute hides. */
-    private boolean isQualifierAround(PathExpression path) {
-        return outer != null
-                && !path.steps().isEmpty()
-                && outer.nearest(path.root()).isPresent();
-    }
-
-    /** All columns of a source of this name as a map. */
-    private Scalar.@Nullable Call ownRow(PathExpression path) {
-        for (FromSource source : sources) {
-            if (path.steps().isEmpty() && source.isNamed(path.root()) && !(source instanceof FromSource.OfTable)) {
-                List<Scalar> namesAndValues = new ArrayList<>();
-                for (int column : source.all()) {
-                    namesAndValues.add(new Scalar.Constant(
-                            AttributeValue.of(source.describe(column).label())));
-                    namesAndValues.add(field(source, column, path));
-                }
-                return new Scalar.Call(ScalarFunctions.MAP, namesAndValues);
-            }
-        }
-        return null;
-    }
-
-    @Override
-    public Scalar.@Nullable Call row(PathExpression name) {
-        FromSource source = isHidden ? null : own(name.root()).orElse(null);
-        if (source == null) {
-            return outer == null ? null : (Scalar.Call) ofOuter(outer.row(name), name);
-        }
-        resolved.add(Owner.THIS);
-        return source instanceof FromSource.OfValues ? null : ownRow(name);
-    }
-
-    @Override
-    public boolean isRow(Identifier name) {
-        return groupName(name).isEmpty()
-                && nearest(name)
-                        .filter(source ->
-                                !(source instanceof FromSource.OfTable || source instanceof FromSource.OfValues))
-                        .isPresent()
-                && visible().noneMatch(source -> source.knownType(name).isPresent());
-    }
-
-    @Override
-    public @Nullable Scalar presence(PathExpression name) {
-        FromSource source = isHidden ? null : own(name.root()).orElse(null);
-        if (source == null) {
-            return outer == null ? null : ofOuter(outer.presence(name), name);
-        }
-        return source.isOptional() && !(source instanceof FromSource.OfValues)
-                ? field(source, source.marker(), name)
-                : null;
-    }
-
-    /** A column with the steps behind it. */
-    private Scalar column(FromSource source, int column, PathExpression path, int from) {
-        source.requireOne(column, path.position());
-        List<PathStep> steps = path.steps().subList(from, path.steps().size());
-        if (source instanceof FromSource.OfTable table && !steps.isEmpty()) {
-            ColumnDescription description = table.describe(column);
-            List<Path.Step> further = PathSteps.steps(steps);
-            Path longer =
-                    new Path(description.attribute() == null ? description.label() : description.attribute(), further);
-            Scalar member = field(source, table.column(new Scalar.Attribute(longer)), path);
-            DocumentPlace.of(member, this).checkNames(binding, steps, path.position());
-            return member;
-        }
-        Scalar.Column field = field(source, column, path);
-        return steps.isEmpty() ? field : stepInto(field, steps);
+        return fields.get(field).written();
     }
 
     @Override
@@ -707,12 +143,12 @@ final class RelationScope implements Scope {
 
     @Override
     public DocumentPlace place(Scalar leaf) {
-        if (!(leaf instanceof Scalar.Column field)
-                || !(fields.get(field.index()).identity() instanceof SourceColumn of)) {
-            return outerPlaces.getOrDefault(leaf, DocumentPlace.UNKNOWN);
+        SourceColumn of = fields.sourceColumn(leaf);
+        if (of == null) {
+            return lookup.outerPlace(leaf);
         }
         DocumentPlace place = of.source().place(of.column());
-        ColumnDescription column = describe(field);
+        ColumnDescription column = fields.describe((Scalar.Column) leaf);
         return place.equals(DocumentPlace.UNKNOWN)
                         && column.table() != null
                         && column.attribute() != null
@@ -720,163 +156,6 @@ final class RelationScope implements Scope {
                 ? DocumentPlace.in(binding.catalog().table(column.table()), Path.of(column.attribute()))
                 : place;
     }
-
-    /** An attribute that nobody has declared, of the only table that could have it. */
-    private @Nullable Scalar assume(PathExpression path) {
-        if (isHidden) {
-            return ofOuter(Objects.requireNonNull(outer).assume(path), path);
-        }
-        Scalar member = member(path, place -> place.shape(binding));
-        if (member != null) {
-            resolved.add(Owner.THIS);
-            return member;
-        }
-        List<FromSource.OfTable> tables = sources.stream()
-                .filter(FromSource.OfTable.class::isInstance)
-                .map(FromSource.OfTable.class::cast)
-                .toList();
-        if (tables.size() == 1) {
-            resolved.add(Owner.THIS);
-            FromSource.OfTable table = tables.get(0);
-            return field(table, table.column(table.scope().resolve(path)), path);
-        }
-        if (!tables.isEmpty()) {
-            return null;
-        }
-        List<FromSource> open =
-                sources.stream().filter(source -> source.star() != null).toList();
-        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
-        if (open.size() == 1 && !isQualified) {
-            resolved.add(Owner.THIS);
-            return rare(open.get(0), path.root(), path, 0);
-        }
-        return outer == null ? null : ofOuter(outer.assume(path), path);
-    }
-
-    /** The first name that means something of the query around, or null. */
-    @Nullable
-    PathExpression correlation() {
-        return correlation;
-    }
-
-    /** A scalar over fields of the query around as one over fields of this one. */
-    private @Nullable Scalar ofOuter(@Nullable Scalar scalar, PathExpression path) {
-        if (scalar instanceof Scalar.Column column && outer != null) {
-            correlation = correlation == null ? path : correlation;
-            resolved.add(!isQualifierAround(path) && hasDocumentTable() ? Owner.EITHER : Owner.OUTER);
-            return ofOuter(outer, column, path);
-        } else if (scalar instanceof Scalar.Call call) {
-            List<Scalar> operands = new ArrayList<>();
-            for (Scalar operand : call.operands()) {
-                Scalar here = ofOuter(operand, path);
-                operands.add(here == null ? operand : here);
-            }
-            return new Scalar.Call(call.function(), operands);
-        }
-        return scalar;
-    }
-
-    private Scalar.Column ofOuter(RelationScope around, Scalar.Column column, Expression written) {
-        around.readsFromWithin++;
-        BoundField meaning = around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
-                ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
-                : new BoundField.Outer(1, column.index(), StatementFormatter.format(written));
-        ColumnDescription described = new ColumnDescription("", around.type(column), null, null)
-                .withMembers(around.describe(column).members())
-                .withOrigin(around.valueOrigin(column))
-                .withForm(around.form(column));
-        Scalar.Column field = field(meaning, () -> meaning, described, written);
-        outerPlaces.put(field, around.place(column));
-
-        return field;
-    }
-
-    /** Binds a subquery that stands here, and sees only the names of a scope further out and of those around it. */
-    <T> T seeingFrom(RelationScope innermost, Supplier<T> binder) {
-        if (this == innermost || outer == null) {
-            return binder.get();
-        }
-        boolean wasHidden = isHidden;
-        isHidden = true;
-        try {
-            return outer.seeingFrom(innermost, binder);
-        } finally {
-            isHidden = wasHidden;
-        }
-    }
-
-    /** How often subqueries have named a column of this scope, or of one around it. */
-    int readsFromWithin() {
-        return readsFromWithin;
-    }
-
-    private boolean hasDocumentTable() {
-        return sources.stream()
-                .anyMatch(source -> source instanceof FromSource.OfTable table
-                        && !table.scope().table().isSqlTable());
-    }
-
-    /** Binds something, and adds the owners of the names in it to a set. */
-    <T> T owners(Set<Owner> owners, Supplier<T> binder) {
-        Set<Owner> before = resolved;
-        resolved = owners;
-        T bound = binder.get();
-        before.addAll(owners);
-        resolved = before;
-        return bound;
-    }
-
-    /** Binds an aggregate in the query around. */
-    Scalar aggregateOfOuter(FunctionCall call) {
-        RelationScope around = Objects.requireNonNull(outer);
-        return withOuterColumns(around, around.aggregate(call), call);
-    }
-
-    private Scalar withOuterColumns(RelationScope around, Scalar value, FunctionCall written) {
-        if (value instanceof Scalar.Call call) {
-            return new Scalar.Call(
-                    call.function(),
-                    call.operands().stream()
-                            .map(operand -> withOuterColumns(around, operand, written))
-                            .toList());
-        }
-        return value instanceof Scalar.Column column ? ofOuter(around, column, written) : value;
-    }
-
-    private QueryException ambiguous(PathExpression path, List<FromSource> owners) {
-        return new QueryException(
-                QueryErrorCode.AMBIGUOUS_NAME,
-                path.root().text() + " can mean "
-                        + owners.stream()
-                                .map(owner ->
-                                        owner.name().text() + "." + path.root().text())
-                                .collect(Collectors.joining(" or "))
-                        + "; write the one that is meant",
-                path.position());
-    }
-
-    private QueryException unknown(PathExpression path) {
-        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
-        if (StatementNames.isDotted(path) && !knows(path.root())) {
-            names.refuseQualifier(
-                    sources.stream()
-                            .filter(FromSource.OfTable.class::isInstance)
-                            .map(source -> ((FromSource.OfTable) source).scope().table())
-                            .toList(),
-                    path.root());
-        }
-        String name =
-                isQualified ? StatementFormatter.format(path) : path.root().text();
-        long tables =
-                sources.stream().filter(FromSource.OfTable.class::isInstance).count();
-        String where = tables > 1 && !isQualified
-                ? "; say whose attribute it is: " + sources.get(0).name().text() + "." + name
-                : sources.isEmpty() ? ", because no table is read" : "";
-        return new QueryException(
-                QueryErrorCode.UNKNOWN_COLUMN, "there is no column " + name + " here" + where, path.position());
-    }
-
-    // ---- what a scope tells of its scalars ----
 
     @Override
     public SqlType type(Scalar leaf) {
@@ -903,17 +182,14 @@ final class RelationScope implements Scope {
 
     @Override
     public @Nullable KeyType keyType(Scalar scalar) {
-        return scalar instanceof Scalar.Column column
-                        && fields.get(column.index()).identity() instanceof SourceColumn of
-                ? of.source().keyType(of.column())
-                : null;
+        SourceColumn of = fields.sourceColumn(scalar);
+        return of == null ? null : of.source().keyType(of.column());
     }
 
     @Override
     public @Nullable NestedPath nestedPath(Scalar scalar) {
-        return scalar instanceof Scalar.Column field
-                        && fields.get(field.index()).identity() instanceof SourceColumn of
-                        && of.source() instanceof FromSource.OfTable table
+        SourceColumn of = fields.sourceColumn(scalar);
+        return of != null && of.source() instanceof FromSource.OfTable table
                 ? table.scope().nestedPath(table.output(of.column()))
                 : null;
     }
@@ -931,7 +207,7 @@ final class RelationScope implements Scope {
     @Override
     public Scalar aggregate(FunctionCall call) {
         if (madeRows.containsKey(call)) {
-            return field(madeRows.get(call), 0, call);
+            return fields.field(madeRows.get(call), 0, call);
         } else if (GeneratedSeries.makesRows(call.name().text())) {
             throw BindingRefusals.invalid(
                     call.name().text() + " makes rows, so it stands in FROM or among the items of a SELECT",
@@ -946,19 +222,47 @@ final class RelationScope implements Scope {
     }
 
     @Override
+    public boolean hasOnlySqlTables() {
+        return !hasDocumentRows && (hasSqlRows || (outer != null && outer.hasOnlySqlTables()));
+    }
+
+    @Override
+    public Scalar resolve(PathExpression path) {
+        return lookup.resolve(path);
+    }
+
+    @Override
+    public boolean hasColumn(Identifier qualifier, Identifier column) {
+        return lookup.hasColumn(qualifier, column);
+    }
+
+    @Override
+    public boolean knows(Identifier name) {
+        return lookup.knows(name);
+    }
+
+    @Override
+    public Scalar.@Nullable Call row(PathExpression name) {
+        return lookup.row(name);
+    }
+
+    @Override
+    public boolean isRow(Identifier name) {
+        return lookup.isRow(name);
+    }
+
+    @Override
+    public @Nullable Scalar presence(PathExpression name) {
+        return lookup.presence(name);
+    }
+
+    @Override
     public @Nullable SqlTable tableCalled(Identifier name) {
-        return visible().anyMatch(source -> source.knownType(name).isPresent()) ? null : tableOfStar(name);
+        return lookup.tableCalled(name);
     }
 
     @Override
     public @Nullable SqlTable tableOfStar(Identifier name) {
-        return nearest(name).orElse(null) instanceof FromSource.OfTable table
-                ? table.scope().table()
-                : null;
-    }
-
-    @Override
-    public boolean hasOnlySqlTables() {
-        return !hasDocumentRows && (hasSqlRows || (outer != null && outer.hasOnlySqlTables()));
+        return lookup.tableOfStar(name);
     }
 }

@@ -45,20 +45,21 @@ final class SubqueryBinder {
             BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
             ColumnDescription column = bound.columns().get(0);
             BoundField value = new BoundField.Value(bound.relation());
-            Scalar.Column field = scope.field(
-                    value,
-                    () -> value,
-                    new ColumnDescription("", column.certainType(), null, null)
-                            .withOrigin(column.origin())
-                            .withForm(column.form()),
-                    expression);
+            Scalar.Column field = scope.fields()
+                    .field(
+                            value,
+                            () -> value,
+                            new ColumnDescription("", column.certainType(), null, null)
+                                    .withOrigin(column.origin())
+                                    .withForm(column.form()),
+                            expression);
 
             return field;
         } else if (expression instanceof Expression.FunctionCall array) {
             return array((Expression.ScalarSubquery) array.arguments().get(0));
         } else if (expression instanceof Expression.Exists exists) {
             BoundRelation.Query bound = relations.bind(exists.query(), scope);
-            return scope.field(new BoundField.Exists(bound.relation()), SqlType.BOOLEAN, expression);
+            return scope.fields().field(new BoundField.Exists(bound.relation()), SqlType.BOOLEAN, expression);
         } else if (expression instanceof Expression.InQuery in) {
             return in(in);
         } else if (expression instanceof Expression.Quantified quantified) {
@@ -75,12 +76,13 @@ final class SubqueryBinder {
     private Scalar array(BoundRelation.Query bound, Expression subquery) {
         ColumnDescription column = bound.columns().get(0).inItsForm();
         BoundField rows = new BoundField.Rows(bound.relation());
-        return ArrayOperator.OF_ROWS.of(scope.field(
-                rows,
-                () -> rows,
-                new ColumnDescription("", SqlType.LIST, null, null)
-                        .withForm(column.form().array(column.certainType())),
-                subquery));
+        return ArrayOperator.OF_ROWS.of(scope.fields()
+                .field(
+                        rows,
+                        () -> rows,
+                        new ColumnDescription("", SqlType.LIST, null, null)
+                                .withForm(column.form().array(column.certainType())),
+                        subquery));
     }
 
     private Scalar in(Expression.InQuery in) {
@@ -97,7 +99,8 @@ final class SubqueryBinder {
                             query.columns().get(place));
         }
         TimeComparison.WithQuery compared = expressions.compared().withQuery(operands, bound, query, false);
-        Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
+        Scalar field =
+                scope.fields().field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
         return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
     }
 
@@ -117,14 +120,15 @@ final class SubqueryBinder {
         TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
                 expressions.types().enums().ordered(operand, query),
                 () -> expressions.compared().withQuery(List.of(quantified.left()), List.of(operand), query, asksOrder));
-        return scope.field(
-                new BoundField.Quantified(
-                        compared.operands().get(0),
-                        quantified.operator(),
-                        quantified.quantifier(),
-                        compared.relation()),
-                SqlType.BOOLEAN,
-                quantified);
+        return scope.fields()
+                .field(
+                        new BoundField.Quantified(
+                                compared.operands().get(0),
+                                quantified.operator(),
+                                quantified.quantifier(),
+                                compared.relation()),
+                        SqlType.BOOLEAN,
+                        quantified);
     }
 
     private BoundRelation.Query query(Query query, int width, Position position) {

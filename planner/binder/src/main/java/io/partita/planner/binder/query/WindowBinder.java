@@ -122,16 +122,21 @@ final class WindowBinder {
             group.calls().add(place.call());
         }
         int inGroup = index;
-        return scope.field(
-                place,
-                () -> new BoundField.Windowed(before(group) + inGroup),
-                new ColumnDescription("", type, null, null)
-                        .withOrigin(expressions.types().originOf(place.call().operands()))
-                        .withForm(expressions
-                                .types()
-                                .forms()
-                                .of(place.call().function(), place.call().operands())),
-                call);
+        return scope.fields()
+                .field(
+                        place,
+                        () -> new BoundField.Windowed(before(group) + inGroup),
+                        new ColumnDescription("", type, null, null)
+                                .withOrigin(expressions
+                                        .types()
+                                        .originOf(place.call().operands()))
+                                .withForm(expressions
+                                        .types()
+                                        .forms()
+                                        .of(
+                                                place.call().function(),
+                                                place.call().operands())),
+                        call);
     }
 
     private int before(Gathered group) {

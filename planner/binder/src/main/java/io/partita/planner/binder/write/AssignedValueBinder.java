@@ -131,7 +131,7 @@ final class AssignedValueBinder {
         Scalar value = expressions
                 .numbers()
                 .converted(lifted(expression, column.numbers() == null ? bound : unchecked(bound)), column.type());
-        expressions.expect(expression, new Scalar.Attribute(target));
+        expressions.parameters().expect(expression, new Scalar.Attribute(target));
         expressions.matched().requireAssignable(expression, value, column);
         if (value instanceof Scalar.Missing) {
             throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());

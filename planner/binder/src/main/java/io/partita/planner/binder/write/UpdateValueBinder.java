@@ -39,7 +39,7 @@ final class UpdateValueBinder {
         if (expression instanceof Arithmetic arithmetic
                 && isSum(arithmetic)
                 && !isConstant(arithmetic)
-                && !expressions.isOfTimes(arithmetic)) {
+                && !expressions.arithmetic().isOfTimes(arithmetic)) {
             return sum(arithmetic);
         } else if (expression instanceof FunctionCall call && is(call, "LIST_APPEND")) {
             checkTwo(call);
@@ -49,7 +49,7 @@ final class UpdateValueBinder {
             return defaulting(call);
         }
         Scalar value = expressions.bindValue(expression);
-        expressions.expect(expression, assigned);
+        expressions.parameters().expect(expression, assigned);
         if (value instanceof Scalar.Attribute attribute) {
             return WriteScope.isSubquery(attribute.path().attribute())
                     ? new WritePlan.Computed(value)
@@ -137,7 +137,7 @@ final class UpdateValueBinder {
             throw refused(RefusalTexts.firstArgumentIsAssigned(name), arguments.get(0));
         }
         Scalar elements = expressions.bindValue(arguments.get(1));
-        expressions.expect(arguments.get(1), assigned);
+        expressions.parameters().expect(arguments.get(1), assigned);
         AttributeType type = binding.literals().type(elements);
         boolean set = type == null || type == AttributeType.SS || type == AttributeType.NS || type == AttributeType.BS;
         if (!set || !elements.isConstant()) {

@@ -1,9 +1,8 @@
-package io.partita.planner.binder.expression;
+package io.partita.planner.binder.scope;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.binder.context.Binding;
-import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.catalog.column.JsonColumnValue;
 import io.partita.planner.catalog.table.Column;
 import io.partita.planner.catalog.table.DefinitionText;
@@ -17,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Warns of searches for text that cannot find what a tool shows as text. The store evaluates these conditions, so the
  * execution does not see the values that they miss.
  */
-final class TextSearchWarnings {
+public final class TextSearchWarnings {
 
     private final Binding binding;
     private final @Nullable Scope scope;
 
-    TextSearchWarnings(Binding binding, @Nullable Scope scope) {
+    public TextSearchWarnings(Binding binding, @Nullable Scope scope) {
         this.binding = binding;
         this.scope = scope;
     }
 
     /** Checks a value that is compared with a quoted literal or a parameter. */
-    void compared(Scalar value, Scalar text) {
+    public void compared(Scalar value, Scalar text) {
         check(
                 value,
                 "has sets or binaries inside its documents, which JSON text never equals",

@@ -1,24 +1,23 @@
-package io.partita.planner.binder.expression;
+package io.partita.planner.binder.scope;
 
 import io.partita.parser.syntax.AssignedPart;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.IndexStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
-import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.values.session.Execution.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Brackets after a name or a value, which mean one thing in a path of PartiQL and another with the arrays of SQL. */
-final class Subscripts {
-    static final Warning COMPUTED =
+public final class Subscripts {
+    public static final Warning COMPUTED =
             new Warning(Warning.SUBSCRIPT, "subscripts count from 0; ELEMENT_AT(list, n) counts from 1");
 
     private Subscripts() {}
 
     /** Reads {@code ARRAY[1]} and {@code ARRAY['a']} as lists, unless a column has that name. Returns any other expression unchanged. */
-    static Expression orArray(Expression written, @Nullable Scope scope) {
+    public static Expression orArray(Expression written, @Nullable Scope scope) {
         if (!(written instanceof PathExpression path)
                 || path.steps().isEmpty()
                 || path.root().quoted()
@@ -34,11 +33,11 @@ final class Subscripts {
     }
 
     /** Whether a step may have been counted from 1. */
-    static boolean mayCountFromOne(PathStep step) {
+    public static boolean mayCountFromOne(PathStep step) {
         return step instanceof IndexStep index && index.index() > 0 && step.isSubscript();
     }
 
-    static Warning warning(IndexStep step) {
+    public static Warning warning(IndexStep step) {
         return new Warning(
                 Warning.SUBSCRIPT,
                 "subscripts count from 0, so [" + step.index() + "] is element number " + (step.index() + 1L)
