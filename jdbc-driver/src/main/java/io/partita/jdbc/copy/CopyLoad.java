@@ -20,7 +20,7 @@ import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.session.Execution;
-import io.partita.planner.writes.transaction.Transaction;
+import io.partita.planner.writes.transaction.WorkingSet;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -110,7 +110,7 @@ public final class CopyLoad {
         try (Batch rows = new Batch(memory)) {
             boolean isWhole = execution.options().allowsDrafts(insert.capabilities())
                     && execution.options().transactions().areStatementsAtomic();
-            if (read(data, insert, isWhole ? Transaction.mostRows(memory) + 1 : Long.MAX_VALUE, rows::add)) {
+            if (read(data, insert, isWhole ? WorkingSet.mostRows(memory) + 1 : Long.MAX_VALUE, rows::add)) {
                 Writing all = () -> insertWhileReading(insert, rows, data, step);
                 if (target.isInTransaction()) {
                     inOpenTransaction(all);

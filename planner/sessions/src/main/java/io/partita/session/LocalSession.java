@@ -14,7 +14,7 @@ import io.partita.planner.values.session.Execution;
 import io.partita.planner.values.session.Isolation;
 import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.writes.statement.WriteExecutor;
-import io.partita.planner.writes.transaction.Transaction;
+import io.partita.planner.writes.transaction.WorkingSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
                         engine,
                         query,
                         execution,
-                        Transaction.mostRows(Math.max(
+                        WorkingSet.mostRows(Math.max(
                                 options.maxIntermediateBytes(), options.work().maxWriteBytes())),
                         false)
                 : 0;

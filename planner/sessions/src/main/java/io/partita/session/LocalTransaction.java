@@ -20,6 +20,7 @@ import io.partita.planner.writes.lock.TransactionLocks;
 import io.partita.planner.writes.schema.draft.DraftStore;
 import io.partita.planner.writes.transaction.Savepoint;
 import io.partita.planner.writes.transaction.Transaction;
+import io.partita.planner.writes.transaction.WorkingSet;
 import io.partita.planner.writes.transaction.commit.Commit;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void queueFor(String table, Execution execution) {
-        transaction.queueFor(table, execution);
+        transaction.locking().queueFor(table, execution);
     }
 
     @Override
@@ -81,9 +82,9 @@ public final class LocalTransaction implements SessionTransaction {
 
     /** Moves items into the draft after a write has proved too large. Returns whether so many have gone that the write may fit now. */
     private boolean makeRoom(PreparedQuery query, Execution execution) {
-        int before = transaction.size();
+        int before = transaction.items().size();
         return draft().relieve(execution)
-                && (before - transaction.size() > BUFFERED_ITEMS || !draft().owns(query.lastPlan()));
+                && (before - transaction.items().size() > BUFFERED_ITEMS || !draft().owns(query.lastPlan()));
     }
 
     public boolean isDraft() {
@@ -112,7 +113,11 @@ public final class LocalTransaction implements SessionTransaction {
 
     private int fittingRows(PreparedQuery query, Execution execution) {
         return FittingRows.of(
-                engine, query, execution, transaction.mostRows(), draft != null && draft.owns(query.lastPlan()));
+                engine,
+                query,
+                execution,
+                transaction.items().mostRows(),
+                draft != null && draft.owns(query.lastPlan()));
     }
 
     private Draft draft() {
@@ -128,11 +133,11 @@ public final class LocalTransaction implements SessionTransaction {
     private PreparedQuery admitted(PreparedQuery query, Execution execution) {
         Draft known = draft;
         if (execution.options().allowsDrafts(engine.catalog().capabilities())) {
-            transaction.limitHeap(execution.options());
+            transaction.items().limitHeap(execution.options());
         }
         if (known == null) {
             return query.in(engine);
-        } else if (transaction.buffered() > BUFFERED_ITEMS) {
+        } else if (transaction.items().buffered() > BUFFERED_ITEMS) {
             known.flush(execution);
         }
         known.admit(execution);
@@ -212,12 +217,12 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void setIsolation(Isolation isolation) {
-        transaction.setIsolation(isolation);
+        transaction.reads().setIsolation(isolation);
     }
 
     @Override
     public void setReadOnly(boolean readOnly) {
-        transaction.setReadOnly(readOnly);
+        transaction.reads().setReadOnly(readOnly);
     }
 
     @Override
@@ -229,7 +234,7 @@ public final class LocalTransaction implements SessionTransaction {
         }
         ended.clear();
         savepoints.add(new Saved(transaction.save(), known == null ? DraftStore.Mark.START : known.mark()));
-        savedBytes = Transaction.heapBytesBetween(
+        savedBytes = WorkingSet.heapBytesBetween(
                 savepoints.get(0).items(), savepoints.get(position).items());
     }
 
@@ -267,7 +272,7 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void admit(Execution definition) {
-        TransactionLocks locks = transaction.locksIfAny();
+        TransactionLocks locks = transaction.locking().locksIfAny();
         definition.setLockedTables(locks == null ? Set.of() : locks.tables());
     }
 
@@ -277,17 +282,17 @@ public final class LocalTransaction implements SessionTransaction {
 
     /** Whether its statements share one state of the store. */
     public boolean readsEarlierState() {
-        return transaction.readsEarlierState(true);
+        return transaction.reads().readsEarlierState(true);
     }
 
     /** The size of its temporary file. Any thread may ask. */
     public long spilledBytes() {
-        return transaction.spilledBytes();
+        return transaction.items().spilledBytes();
     }
 
     /** An estimate of the heap that it takes. Any thread may ask. */
     public long heapBytes() {
-        return transaction.heapBytes() + savedBytes;
+        return transaction.items().heapBytes() + savedBytes;
     }
 
     @Override

@@ -70,12 +70,12 @@ public final class Draft implements AutoCloseable {
 
         this.shared = shared;
         this.transaction = transaction;
-        this.holds = shared.holds(transaction::locks);
+        this.holds = shared.holds(transaction.locking()::locks);
         this.store = new DraftStore(shared.transactions().store(), holds);
         this.engine =
                 shared.over(new PartsStore(store, shared.transactions().store(), transaction, owned), transaction);
         transaction.attach(store, engine.transactions().catalog(), owned);
-        transaction.locks().onDeadlock(this::giveWay);
+        transaction.locking().locks().onDeadlock(this::giveWay);
     }
 
     /** The winner of a deadlock may be waiting for one of the tables. */
@@ -164,7 +164,7 @@ public final class Draft implements AutoCloseable {
             if (damage == null) {
                 CallLimit.none().apply(() -> {
                     store.restore(mark);
-                    Sets.difference(holds.tables(), store.owned()).forEach(transaction::giveBack);
+                    Sets.difference(holds.tables(), store.owned()).forEach(transaction.reads()::giveBack);
                     holds.retain(store.owned());
                     return mark;
                 });
@@ -174,7 +174,7 @@ public final class Draft implements AutoCloseable {
             throw damage;
         } finally {
             transaction.restore(items);
-            transaction.forgetIdleTables();
+            transaction.items().forgetIdleTables();
         }
     }
 
@@ -204,7 +204,7 @@ public final class Draft implements AutoCloseable {
 
     /** Without snapshots, no commit can check the ranges that a SERIALIZABLE transaction reads. So the draft takes the tables of a statement. */
     public void takeUnlessChecked(PreparedQuery query, Execution execution) {
-        if (transaction.checksReads()
+        if (transaction.reads().checksReads()
                 && !execution
                         .options()
                         .transactions()
@@ -218,10 +218,10 @@ public final class Draft implements AutoCloseable {
 
     /** Does what {@link OwnedTables#relieve} says. */
     public boolean relieve(Execution execution) {
-        int before = transaction.size();
+        int before = transaction.items().size();
         flush(execution);
-        return (transaction.crowdedTable().isPresent() && undoing(execution, owned::relieve))
-                || transaction.size() < before;
+        return (transaction.items().crowdedTable().isPresent() && undoing(execution, owned::relieve))
+                || transaction.items().size() < before;
     }
 
     /** Empties the buffer. That is one commit into the forks, so it needs no mark. */
@@ -255,7 +255,7 @@ public final class Draft implements AutoCloseable {
     }
 
     private void flush() {
-        transaction.flush(commit -> engine.send(commit, statement.options()));
+        transaction.items().flush(commit -> engine.send(commit, statement.options()));
     }
 
     private final class Ownership implements OwnedTables {
@@ -275,7 +275,7 @@ public final class Draft implements AutoCloseable {
             store.hold(name);
             guardsOf(table).ifPresent(this::holdUnlessLost);
             if (TemporarySchema.in(table) == null) {
-                transaction.catchUp(before);
+                transaction.reads().catchUp(before);
             }
             flush();
         }
@@ -334,10 +334,10 @@ public final class Draft implements AutoCloseable {
 
         @Override
         public boolean relieve() {
-            int before = transaction.size();
+            int before = transaction.items().size();
             flush();
-            transaction.crowdedTable().filter(this::mayTake).ifPresent(this::take);
-            return transaction.size() < before;
+            transaction.items().crowdedTable().filter(this::mayTake).ifPresent(this::take);
+            return transaction.items().size() < before;
         }
     }
 
@@ -356,9 +356,9 @@ public final class Draft implements AutoCloseable {
                 PreparedQuery own = query.in(engine);
                 Outcome outcome = own.execute(parameters, inner);
                 if (own.lastPlan() instanceof Plan.Defining definition) {
-                    transaction.follow(definition, engine.catalog());
+                    transaction.checks().follow(definition, engine.catalog());
                 }
-                transaction.checkParts();
+                transaction.checks().checkParts();
                 return outcome;
             });
         } finally {
@@ -438,7 +438,7 @@ public final class Draft implements AutoCloseable {
         Execution execution = CallLimit.current() instanceof Execution current ? current : Execution.of(options);
         try {
             admit(execution);
-            transaction.checkDeferred();
+            transaction.checks().checkDeferred();
             flush(execution);
             Commit commit = transaction.decision(token, isPrivate());
             Publication publication = publication();

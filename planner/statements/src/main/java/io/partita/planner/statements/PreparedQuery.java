@@ -256,7 +256,7 @@ public final class PreparedQuery {
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
         enter(transaction, execution);
-        if (transaction.readsEarlierState(true)) {
+        if (transaction.reads().readsEarlierState(true)) {
             // Another process may have declared the name since, and the earlier rows would read as NULL in it.
             for (SqlTable table : current().samples().withUndeclaredNames()) {
                 SqlTable unused = execution.apply(() -> engine.catalog().fresh(table));
@@ -283,7 +283,7 @@ public final class PreparedQuery {
                 rows.cursor().close();
             }
             transaction.restore(before);
-            transaction.forgetIdleTables();
+            transaction.items().forgetIdleTables();
             execution.checkRunning();
             compiled = replanned(compiled, execution);
         }
@@ -292,7 +292,7 @@ public final class PreparedQuery {
     void enter(Transaction transaction, Execution execution) {
         setClock(execution, transaction);
         if (options.has(Meaning.KEYS_IN_SNAPSHOT)) {
-            transaction.readKeysInSnapshot();
+            transaction.reads().readKeysInSnapshot();
         }
     }
 

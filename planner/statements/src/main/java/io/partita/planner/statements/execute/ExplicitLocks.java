@@ -14,8 +14,8 @@ import java.time.Duration;
 record ExplicitLocks(Transaction transaction, Workers.Pause pause) implements AdvisoryLocks {
     @Override
     public boolean lock(Lock lock, Duration patience, Execution execution) {
-        transaction.requireRoomForLocks(1);
-        return transaction.locks().lockRecorded(lock, new Contention(pause, execution, patience));
+        transaction.items().requireRoomForLocks(1);
+        return transaction.locking().locks().lockRecorded(lock, new Contention(pause, execution, patience));
     }
 
     Outcome lock(Plan.LockingTables plan, Execution execution) {
@@ -23,7 +23,7 @@ record ExplicitLocks(Transaction transaction, Workers.Pause pause) implements Ad
         Contention waiting = new Contention(pause, execution, plan.waits() ? options.lockTimeout() : Duration.ZERO);
 
         return execution.apply(() -> {
-            plan.locks().forEach(lock -> transaction.locks().lockTable(lock, waiting));
+            plan.locks().forEach(lock -> transaction.locking().locks().lockTable(lock, waiting));
             return new Outcome.Done();
         });
     }

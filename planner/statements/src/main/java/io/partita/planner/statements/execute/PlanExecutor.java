@@ -325,7 +325,7 @@ public final class PlanExecutor {
                     Execution.Warning.WITHOUT_EFFECT,
                     "SET CONSTRAINTS has no effect outside a transaction; BEGIN one first"));
         } else {
-            transaction.setConstraints(plan.names(), plan.defers());
+            transaction.checks().setConstraints(plan.names(), plan.defers());
         }
         return new Outcome.Done();
     }
@@ -431,7 +431,7 @@ public final class PlanExecutor {
     /** Opens the rows of a query in the state that it has to see. */
     private RowCursor rows(Plan.Reading query, ReadContext context, Function<ReadContext, RowCursor> opening) {
         ReadState ofRows = state(query.accesses(), context);
-        ReadState state = transaction == null ? ofRows : transaction.keepingItems(ofRows);
+        ReadState state = transaction == null ? ofRows : transaction.items().keepingItems(ofRows);
         return RowsInState.open(state, () -> ConfirmedRows.open(context.in(state), opening));
     }
 
@@ -446,16 +446,18 @@ public final class PlanExecutor {
         boolean isNeeded =
                 hasSnapshots && ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
         Transaction reader = transaction == null ? transactions.outer() : transaction;
-        if (reader != null && reader.readsEarlierState(isNeeded)) {
+        if (reader != null && reader.reads().readsEarlierState(isNeeded)) {
             for (TableAccess access : accesses.all()) {
-                access.path().targets().forEach(target -> reader.checkColumns(target, catalog, context.execution()));
+                access.path()
+                        .targets()
+                        .forEach(target -> reader.reads().checkColumns(target, catalog, context.execution()));
             }
         }
         if (!hasSnapshots) {
             return ReadState.CURRENT;
         }
 
-        ReadState shared = reader == null ? null : reader.sharedState(isNeeded);
+        ReadState shared = reader == null ? null : reader.reads().sharedState(isNeeded);
         if (shared != null) {
             // The snapshot of the transaction lacks the rows of its draft.
             return transactions.outer() != null
@@ -520,8 +522,8 @@ public final class PlanExecutor {
         }
         Transaction own = transactions.begin(Isolation.READ_COMMITTED);
         try {
-            own.announce(write.table().name(), execution);
-            return TableQueue.as(own, statement);
+            own.locking().announce(write.table().name(), execution);
+            return TableQueue.as(own.locking(), statement);
         } finally {
             own.discard();
         }
@@ -529,12 +531,12 @@ public final class PlanExecutor {
 
     private void beginWrite(WritePlan write, Execution execution) {
         if (transaction != null) {
-            transaction.beginWrite(execution);
+            transaction.locking().beginWrite(execution);
             if (locksOnlyTables(execution)) {
-                transaction.announce(write.table().name(), execution);
+                transaction.locking().announce(write.table().name(), execution);
             }
-            if (transaction.readsEarlierState(true)) {
-                transaction.checkColumns(new AccessPath.Target(write.table(), null), catalog, execution);
+            if (transaction.reads().readsEarlierState(true)) {
+                transaction.reads().checkColumns(new AccessPath.Target(write.table(), null), catalog, execution);
             }
         }
     }

@@ -186,15 +186,17 @@ public final class ConstrainedWrites implements StatementRules {
         return new Step() {
             @Override
             public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
-                return transaction.waiting(() -> guarded(() -> enforcement.writeEach(requests)));
+                return transaction.locking().waiting(() -> guarded(() -> enforcement.writeEach(requests)));
             }
 
             @Override
             public void finish() {
-                transaction.waiting(() -> guarded(() -> {
-                    enforcement.finish();
-                    return enforcement;
-                }));
+                transaction
+                        .locking()
+                        .waiting(() -> guarded(() -> {
+                            enforcement.finish();
+                            return enforcement;
+                        }));
             }
         };
     }

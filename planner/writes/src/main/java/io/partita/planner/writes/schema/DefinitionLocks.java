@@ -100,7 +100,7 @@ public final class DefinitionLocks implements AutoCloseable {
         if (draft == null && own == null) {
             own = transactions.newLocks();
         }
-        return draft == null ? own : draft.locks();
+        return draft == null ? own : draft.locking().locks();
     }
 
     @Override

@@ -52,32 +52,32 @@ public class CurrentItems {
         this.store = store;
         this.transaction = transaction;
         this.writes = new StatementWrites(transaction, origin, false);
-        this.stored = transaction.stored();
+        this.stored = transaction.reads().stored();
     }
 
     public boolean locksWrites() {
-        return transaction.locksWrites();
+        return transaction.locking().locksWrites();
     }
 
     /** Takes locks if the session says so, and returns whether one is new. Its item is then read again. */
     public boolean lock(Stream<Lock> locks) {
-        if (!transaction.locksWrites()) {
+        if (!transaction.locking().locksWrites()) {
             return false;
         }
-        List<Lock> taken = transaction.lock(locks.toList());
+        List<Lock> taken = transaction.locking().lock(locks.toList());
         taken.forEach(lock -> stored.forget(new ItemId(lock.table(), Objects.requireNonNull(lock.key()))));
         return !taken.isEmpty();
     }
 
     public void lock(ItemId id, LockMode mode) {
-        if (transaction.locksWrites()) {
+        if (transaction.locking().locksWrites()) {
             lock(Stream.of(id.lock(mode)));
         }
     }
 
     /** Makes a draft wait for the transaction before it takes a table on which a foreign key depends. */
     public void announce(String table) {
-        transaction.announceCheck(table);
+        transaction.locking().announceCheck(table);
     }
 
     /** Whether the parents of a table's new rows stay without a check at the commit. {@code PartsStore} says why. */
@@ -95,7 +95,7 @@ public class CurrentItems {
             Function<Function<ItemId, @Nullable Item>, @Nullable Item> search,
             Function<@Nullable Item, List<Lock>> locks) {
         Item found = search.apply(this::read);
-        if (!transaction.locksWrites()) {
+        if (!transaction.locking().locksWrites()) {
             return found;
         }
         Savepoint before = transaction.save();
@@ -106,8 +106,10 @@ public class CurrentItems {
                 return read(id);
             });
             needed = locks.apply(found);
-            transaction.releaseLocksSince(
-                    before, Predicate.<Lock>not(needed::contains).and(lock -> lock.key() != null));
+            transaction
+                    .locking()
+                    .releaseLocksSince(
+                            before, Predicate.<Lock>not(needed::contains).and(lock -> lock.key() != null));
         }
         return found;
     }
@@ -126,12 +128,12 @@ public class CurrentItems {
     }
 
     private boolean isUnknown(ItemId id) {
-        return !stored.has(id) && transaction.tracked(id) == null;
+        return !stored.has(id) && transaction.items().tracked(id) == null;
     }
 
     /** The item, or null if there is none. */
     public @Nullable Item read(ItemId id) {
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         return known == null ? stored.peek(id) : known.after();
     }
 
@@ -152,19 +154,21 @@ public class CurrentItems {
 
     /** Does what {@link #depend} does, unless the transaction needs the room for other items. */
     public void dependIfRoom(ItemId id, Set<String> attributes) {
-        if (transaction.tracked(id) == null) {
-            transaction.checkIfRoom(TrackedItem.read(id, stored.take(id)).showing(SeenAttributes.of(attributes)));
+        if (transaction.items().tracked(id) == null) {
+            transaction
+                    .items()
+                    .checkIfRoom(TrackedItem.read(id, stored.take(id)).showing(SeenAttributes.of(attributes)));
         } else {
             depend(id, attributes);
         }
     }
 
     private void depend(ItemId id, SeenAttributes attributes) {
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         TrackedItem read = known == null
                 ? TrackedItem.read(id, stored.take(id))
                 : known.isRead() ? known : known.readAs(stored.take(id));
-        transaction.track(read.showing(attributes));
+        transaction.items().track(read.showing(attributes));
     }
 
     /**
@@ -172,17 +176,17 @@ public class CurrentItems {
      * statements free to read the item again. For an item that the transaction has written, it only depends on the attributes.
      */
     public void require(ItemId id, Condition condition, long schemaVersion, Supplier<QueryException> violation) {
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         if (known == null || !known.isWritten() || (known.before() != null && condition.test(known.before()))) {
-            transaction.require(id, new Requirement(condition, violation), schemaVersion);
+            transaction.items().require(id, new Requirement(condition, violation), schemaVersion);
         } else {
-            transaction.show(id, SeenAttributes.of(NamedAttributes.of(condition)));
+            transaction.items().show(id, SeenAttributes.of(NamedAttributes.of(condition)));
         }
     }
 
     /** Says what it means if another client creates an item first that the transaction creates. */
     public void explain(ItemId id, Supplier<QueryException> violation) {
-        transaction.require(id, new Requirement(null, violation), 0);
+        transaction.items().require(id, new Requirement(null, violation), 0);
     }
 
     /** Passes on the items of a range of a table, read strongly, until the visitor returns false. */
@@ -232,7 +236,7 @@ public class CurrentItems {
 
     /** How many items the transaction can have. */
     public int limit() {
-        return transaction.mostItems();
+        return transaction.items().limit().items();
     }
 
     /** What reading has cost since this was asked last. */
@@ -244,7 +248,7 @@ public class CurrentItems {
 
     /** Whether another transaction has changed an item since this one read it. */
     public boolean isOutdated(ItemId id) {
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         return known != null && known.isRead() && !Objects.equals(known.before(), new StoredItems(store).take(id));
     }
 }

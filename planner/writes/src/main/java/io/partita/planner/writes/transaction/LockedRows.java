@@ -88,11 +88,11 @@ public final class LockedRows {
         Bounds bounds = Bounds.of(plan.offset(), plan.limit(), context.arguments());
         long maxRows = context.execution().maxRows();
         try {
-            transaction.requireRoomForLocks(0);
+            transaction.items().requireRoomForLocks(0);
             List<LockedRow> rows = lock(bounds.below(maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL));
             for (LockedRow row : rows) {
                 for (ItemId id : row.items()) {
-                    transaction.keepLocked(id, locked.get(id).orElse(null));
+                    transaction.items().keepLocked(id, locked.get(id).orElse(null));
                     provisional.remove(id);
                 }
             }
@@ -103,7 +103,7 @@ public final class LockedRows {
             throw QueryException.of(failure);
         } finally {
             memory.release();
-            provisional.forEach(id -> transaction.locks().releaseRecorded(id.lock(plan.mode())));
+            provisional.forEach(id -> transaction.locking().locks().releaseRecorded(id.lock(plan.mode())));
         }
     }
 
@@ -139,12 +139,12 @@ public final class LockedRows {
     /** Locks rows in their order, and returns of how many it has got all locks. */
     private long lock(List<LockedRow> candidates, long most) {
         if (!plan.skipsLocked()) {
-            transaction.requireRoomForLocks((int) candidates.stream()
+            transaction.items().requireRoomForLocks((int) candidates.stream()
                     .limit(most)
                     .flatMap(row -> row.items().stream())
                     .distinct()
                     .filter(id -> !transaction.owns(id.table())
-                            && !transaction.locks().hasRecorded(id.lock(plan.mode())))
+                            && !transaction.locking().locks().hasRecorded(id.lock(plan.mode())))
                     .count());
         }
         long gained = 0;
@@ -168,9 +168,9 @@ public final class LockedRows {
             locked.put(id, Optional.empty());
             return true;
         }
-        TransactionLocks owner = transaction.locks();
+        TransactionLocks owner = transaction.locking().locks();
         boolean isNew = !owner.hasRecorded(id.lock(plan.mode()));
-        transaction.requireRoomForLocks(isNew ? 1 : 0);
+        transaction.items().requireRoomForLocks(isNew ? 1 : 0);
         if (!acquire(owner, id)) {
             if (!plan.skipsLocked()) {
                 throw unavailable(id);

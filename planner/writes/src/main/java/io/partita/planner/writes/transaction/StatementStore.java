@@ -100,7 +100,7 @@ public final class StatementStore implements UndoingStore {
     private TableDefinition planned(String table) {
         TableDefinition known = definitions.get(table);
         if (known == null || !transaction.owns(table)) {
-            known = transaction.tables().current(table);
+            known = transaction.items().tables().current(table);
             definitions.put(table, known);
         }
         return known;
@@ -108,7 +108,7 @@ public final class StatementStore implements UndoingStore {
 
     private void beforeRead() {
         if (!begin.blindWrites().isEmpty() && hasRead.compareAndSet(false, true)) {
-            transaction.pinWritesBefore(begin);
+            transaction.items().pinWritesBefore(begin);
         }
     }
 
@@ -122,14 +122,14 @@ public final class StatementStore implements UndoingStore {
             return handle(request.table(), request.snapshot())
                     .get(request.key(), request.projection(), request.consistent());
         }
-        StoredItems stored = transaction.stored();
+        StoredItems stored = transaction.reads().stored();
         Item item = kept(id, SeenAttributes.of(null, request.projection()), stored);
         return new GetResponse(item == null ? null : request.projection().apply(item), stored.takeConsumed());
     }
 
     /** Opens a table below the transaction. A cursor that outlasts a SERIALIZABLE transaction stays in its snapshot. */
     private TableHandle handle(String table, @Nullable Snapshot asked) {
-        Snapshot state = isChecked(table) ? transaction.snapshotOfKeys() : null;
+        Snapshot state = isChecked(table) ? transaction.reads().snapshotOfKeys() : null;
         return state == null
                 ? TableHandle.open(below(asked), table, asked)
                 : TableHandle.open(transaction.shared(), table, state);
@@ -137,17 +137,17 @@ public final class StatementStore implements UndoingStore {
 
     /** Whether the reads of a table are those of a SERIALIZABLE transaction. */
     private boolean isChecked(String table) {
-        return transaction.checksReads() && !owned.contains(table);
+        return transaction.reads().checksReads() && !owned.contains(table);
     }
 
     /** A draft knows only the snapshots that were opened through it. */
     private ItemStore below(@Nullable Snapshot asked) {
-        return transaction.hasSnapshot(asked) ? transaction.shared() : store;
+        return transaction.reads().hasSnapshot(asked) ? transaction.shared() : store;
     }
 
     /** Whether the transaction answers for the item, and not the store. */
     private boolean isKept(ItemId id) {
-        return isWritten(id) || (isChecked(id.table()) && transaction.keepsReadsOf(id.table()));
+        return isWritten(id) || (isChecked(id.table()) && transaction.reads().keepsReadsOf(id.table()));
     }
 
     private boolean isWritten(ItemId id) {
@@ -159,15 +159,15 @@ public final class StatementStore implements UndoingStore {
     private @Nullable Item kept(ItemId id, SeenAttributes attributes, StoredItems stored) {
         TrackedItem own = before.get(id);
         Item item = own != null && own.isWritten() ? ImageFile.loaded(own.after()) : repeated(id, stored);
-        transaction.show(id, attributes);
+        transaction.items().show(id, attributes);
         return item;
     }
 
     /** The item as the transaction has read it first. */
     private @Nullable Item repeated(ItemId id, StoredItems stored) {
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         if (known == null) {
-            known = transaction.trackRead(TrackedItem.read(id, stored.take(id)));
+            known = transaction.items().trackRead(TrackedItem.read(id, stored.take(id)));
         }
         // A later statement may have replaced it without reading it, while this one's rows were still being fetched.
         return known.isRead() ? known.before() : stored.take(id);
@@ -183,7 +183,7 @@ public final class StatementStore implements UndoingStore {
                     .getEach(request.keys(), request.projection(), request.consistent());
         }
         KeySchema schema = planned(request.table()).key();
-        StoredItems stored = transaction.stored();
+        StoredItems stored = transaction.reads().stored();
         Map<PrimaryKey, Item> found = kept(request, Set.copyOf(others), schema, stored);
         BatchGetResponse rest = others.isEmpty()
                 ? new BatchGetResponse(List.of(), List.of(), Consumed.NOTHING)
@@ -210,7 +210,7 @@ public final class StatementStore implements UndoingStore {
                 .map(key -> new ItemId(request.table(), key))
                 .toList();
         List<PrimaryKey> unknown = ids.stream()
-                .filter(id -> !isWritten(id) && transaction.tracked(id) == null)
+                .filter(id -> !isWritten(id) && transaction.items().tracked(id) == null)
                 .map(ItemId::key)
                 .toList();
         stored.fetch(request.table(), schema, unknown);
@@ -241,6 +241,7 @@ public final class StatementStore implements UndoingStore {
     private Page stored(QueryRequest asked) {
         return isChecked(asked.table())
                 ? transaction
+                        .reads()
                         .snapshotOfRanges(asked.table())
                         .read(asked.withOptions(asked.options().reducedBy(null).in(null)))
                 : below(asked.options().snapshot()).query(asked);
@@ -249,6 +250,7 @@ public final class StatementStore implements UndoingStore {
     private Page stored(ScanRequest asked) {
         return isChecked(asked.table())
                 ? transaction
+                        .reads()
                         .snapshotOfRanges(asked.table())
                         .read(asked.withOptions(asked.options().reducedBy(null).in(null)))
                 : below(asked.options().snapshot()).scan(asked);
@@ -271,8 +273,8 @@ public final class StatementStore implements UndoingStore {
     private List<TrackedItem> written(String table, @Nullable IndexDefinition index, AttributeValue partition) {
         String attribute =
                 index != null && index.isGlobal() ? index.key().partition().name() : null;
-        boolean isNewIndex =
-                attribute != null && !transaction.tables().indexed(table).contains(attribute);
+        boolean isNewIndex = attribute != null
+                && !transaction.items().tables().indexed(table).contains(attribute);
         return isNewIndex ? before.written(table, null, null) : before.written(table, attribute, partition);
     }
 
@@ -366,7 +368,7 @@ public final class StatementStore implements UndoingStore {
     private OwnEntries entries(
             String table, @Nullable IndexDefinition index, ReadOptions options, List<TrackedItem> written) {
         SeenAttributes attributes = SeenAttributes.of(options);
-        written.forEach(item -> transaction.show(item.id(), attributes));
+        written.forEach(item -> transaction.items().show(item.id(), attributes));
         return new OwnEntries(planned(table), index, written);
     }
 
@@ -391,7 +393,7 @@ public final class StatementStore implements UndoingStore {
     @Override
     public WriteResponse write(WriteRequest request) {
         writes.lock(List.of(request));
-        return writes.write(request, transaction.stored());
+        return writes.write(request, transaction.reads().stored());
     }
 
     @Override

@@ -45,17 +45,20 @@ public final class StatementWrites {
 
     /** Locks the rows of writes before they are read, if the session says so. */
     void lock(List<WriteRequest> writes) {
-        if (transaction.locksWrites()) {
-            transaction.lock(LockingStore.locks(
-                    writes, table -> transaction.tables().current(table).key()));
+        if (transaction.locking().locksWrites()) {
+            transaction
+                    .locking()
+                    .lock(LockingStore.locks(
+                            writes,
+                            table -> transaction.items().tables().current(table).key()));
         }
     }
 
     WriteResponse write(WriteRequest request, StoredItems stored) {
-        TableDefinition table = transaction.tables().current(request.table());
+        TableDefinition table = transaction.items().tables().current(request.table());
         WriteEvaluation evaluation = new WriteEvaluation(table, request);
         ItemId id = new ItemId(request.table(), evaluation.key());
-        TrackedItem known = transaction.tracked(id);
+        TrackedItem known = transaction.items().tracked(id);
         if (isOptimistic && !(request instanceof WriteRequest.Put) && (known == null || !known.isRead())) {
             return assume(id, known, request, evaluation);
         } else if (known == null) {
@@ -68,13 +71,13 @@ public final class StatementWrites {
         Item now = known.after();
         if (!evaluation.isConditionTrue(now)) {
             boolean returnsItem = request.options().returnItemOnFailure();
-            if (known.isWritten() || transaction.checksReads()) {
-                transaction.track(known.showing(returnsItem ? SeenAttributes.ALL : evaluation.used()));
+            if (known.isWritten() || transaction.reads().checksReads()) {
+                transaction.items().track(known.showing(returnsItem ? SeenAttributes.ALL : evaluation.used()));
             }
             throw StoreException.conditionFailed(returnsItem ? now : null);
         }
         Item next = evaluation.after(now);
-        transaction.track(known.written(request, evaluation, next, origin));
+        transaction.items().track(known.written(request, evaluation, next, origin));
         return new WriteResponse(evaluation.returned(now, next), stored.takeConsumed(), WriteResponse.NO_COLLECTION);
     }
 
@@ -89,7 +92,7 @@ public final class StatementWrites {
             // An index has shown the item twice, because another writer moved its entry. It is written once.
             throw StoreException.conditionFailed(null);
         }
-        transaction.track(TrackedItem.unread(id).written(request, evaluation, null, origin));
+        transaction.items().track(TrackedItem.unread(id).written(request, evaluation, null, origin));
         return new WriteResponse(null, Consumed.NOTHING);
     }
 
@@ -107,7 +110,7 @@ public final class StatementWrites {
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         try {
             lock(writes);
-            stored = transaction.stored();
+            stored = transaction.reads().stored();
             if (writes.size() > 1 && !isOptimistic) {
                 fetch(writes, stored);
             }
@@ -130,7 +133,7 @@ public final class StatementWrites {
 
     private void fetch(List<WriteRequest> writes, StoredItems stored) {
         writes.stream().collect(Collectors.groupingBy(WriteRequest::table)).forEach((table, ofTable) -> {
-            TableDefinition definition = transaction.tables().current(table);
+            TableDefinition definition = transaction.items().tables().current(table);
             List<PrimaryKey> keys = ofTable.stream()
                     .filter(write -> !isNew(definition, write))
                     .flatMap(write -> unknownKey(definition, write).stream())
@@ -145,7 +148,7 @@ public final class StatementWrites {
         try {
             WriteEvaluation evaluation = new WriteEvaluation(table, write);
             PrimaryKey key = evaluation.key();
-            boolean isUnknown = transaction.tracked(new ItemId(table.name(), key)) == null;
+            boolean isUnknown = transaction.items().tracked(new ItemId(table.name(), key)) == null;
             return isUnknown && evaluation.needsItem() ? List.of(key) : List.of();
         } catch (StoreException wrong) {
             return List.of();

@@ -60,17 +60,19 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     static AtomicAttempt begin(Transactions transactions, Work work, Contention contention, Execution execution) {
         Transaction transaction = transactions.begin(Isolation.READ_COMMITTED);
-        transaction.beginWrite(execution);
+        transaction.locking().beginWrite(execution);
         SessionOptions options = execution.options();
         StatementStore store = transaction.begin(
                 new StatementOrigin(1, "", work.plan().failsOnDuplicates()),
                 work.isOptimistic(),
                 options.transactions());
         if (work.extent() != Extent.PART) {
-            transaction.limitTo(options.transactions().limit(store.capabilities()), options.maxIntermediateBytes());
+            transaction
+                    .items()
+                    .limitTo(options.transactions().limit(store.capabilities()), options.maxIntermediateBytes());
         }
         if (work.extent() == Extent.WHOLE && options.allowsDrafts(store.capabilities())) {
-            transaction.limitHeap(options);
+            transaction.items().limitHeap(options);
         }
         return new AtomicAttempt(transactions, transaction, store, work, contention, execution);
     }
@@ -119,11 +121,14 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         if (!isLarge
                 && work.extent() != Extent.PART
                 && options.work().maxWriteBytes() > options.maxIntermediateBytes()
-                && transaction.heapBytes() > options.maxIntermediateBytes() / 4
+                && transaction.items().heapBytes() > options.maxIntermediateBytes() / 4
                 && LARGE_WRITE.tryAcquire()) {
             isLarge = true;
-            transaction.limitTo(
-                    options.transactions().limit(capabilities()), options.work().maxWriteBytes());
+            transaction
+                    .items()
+                    .limitTo(
+                            options.transactions().limit(capabilities()),
+                            options.work().maxWriteBytes());
         }
     }
 

@@ -91,7 +91,7 @@ public final class OwnedItems extends CurrentItems {
     @Override
     public WriteResponse write(WriteRequest request) {
         requireOwned(request.table());
-        WriteEvaluation evaluation = new WriteEvaluation(part.tables().current(request.table()), request);
+        WriteEvaluation evaluation = new WriteEvaluation(part.items().tables().current(request.table()), request);
         ItemId id = new ItemId(request.table(), evaluation.key());
         Item before = evaluation.needsItem() ? read(id) : null;
         if (!evaluation.isConditionTrue(before)) {
@@ -139,11 +139,11 @@ public final class OwnedItems extends CurrentItems {
     /** A new child waits for the lock of its parent. That row cannot go meanwhile, so it is not read again. */
     @Override
     public boolean lock(Stream<Lock> locks) {
-        if (outer.locksMoreParents()) {
+        if (outer.locking().locksMoreParents()) {
             List<Lock> parents =
                     locks.filter(lock -> lock.mode() == LockMode.FOR_KEY_SHARE).toList();
             if (!parents.isEmpty()) {
-                outer.lock(parents);
+                outer.locking().lock(parents);
             }
         }
         return false;
@@ -154,7 +154,7 @@ public final class OwnedItems extends CurrentItems {
             Function<Function<ItemId, @Nullable Item>, @Nullable Item> search,
             Function<@Nullable Item, List<Lock>> locks) {
         Item found = search.apply(this::read);
-        if (found != null && outer.locksMoreParents()) {
+        if (found != null && outer.locking().locksMoreParents()) {
             lock(locks.apply(found).stream());
         }
         return found;

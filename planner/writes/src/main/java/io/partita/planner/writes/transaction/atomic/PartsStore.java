@@ -58,7 +58,7 @@ public final class PartsStore extends RoutedReads {
         Transaction.Parts parts = transaction.parts();
         return parts != null
                         && (start == null
-                                ? transaction.writes(table) && !transaction.owns(table)
+                                ? transaction.items().writes(table) && !transaction.owns(table)
                                 : start instanceof PagePosition)
                 ? parts.forChecks()
                 : null;
@@ -167,10 +167,11 @@ public final class PartsStore extends RoutedReads {
         transaction.current().lock(checks.keySet().stream().map(id -> id.lock(LockMode.FOR_KEY_SHARE)));
         StoredItems stored = new StoredItems(this);
         stored.fetch(
-                checks.keySet(), table -> transaction.tables().current(table).key());
+                checks.keySet(),
+                table -> transaction.items().tables().current(table).key());
         Set<WriteRequest> failed = new HashSet<>();
         checks.forEach((id, check) -> {
-            if (!new WriteEvaluation(transaction.tables().current(id.table()), check)
+            if (!new WriteEvaluation(transaction.items().tables().current(id.table()), check)
                     .isConditionTrue(stored.take(id))) {
                 failed.add(check);
             }
