@@ -6,10 +6,10 @@ import io.partita.planner.plans.path.AccessPath;
 import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
-import io.partita.planner.writes.request.DeleteWriter;
 import io.partita.planner.writes.request.IdentityValues;
-import io.partita.planner.writes.request.PutWriter;
-import io.partita.planner.writes.request.UpdateWriter;
+import io.partita.planner.writes.request.RowDelete;
+import io.partita.planner.writes.request.RowPut;
+import io.partita.planner.writes.request.RowUpdate;
 import io.partita.planner.writes.send.PendingWrite;
 import io.partita.planner.writes.send.WriteResult;
 import io.partita.planner.writes.send.WriteSender;
@@ -38,11 +38,11 @@ public final class WriteExecutor {
             numbers.flush();
             return new WriteSender(context).executeOne(one);
         } else if (write instanceof WritePlan.Put put) {
-            return new RowsWriter(put, context, sequences).execute();
+            return new InsertOfValues(put, context, sequences).execute();
         } else if (write instanceof WritePlan.UpdateEach update) {
-            return new SearchWriter(update, context).execute();
+            return new ChangeStatement(update.table(), context).update(update);
         } else if (write instanceof WritePlan.DeleteEach delete) {
-            return new SearchWriter(delete, context).execute();
+            return new ChangeStatement(delete.table(), context).delete(delete);
         }
         throw new IllegalArgumentException("no write: " + write);
     }
@@ -53,7 +53,7 @@ public final class WriteExecutor {
      * @throws QueryException as {@link #execute}, or if the query fails
      */
     public static Written execute(WritePlan.PutEach write, RowSource rows, ReadContext context, Sequences sequences) {
-        return new QueryWriter(write, context, sequences).execute(rows);
+        return new InsertOfQuery(write, context, sequences).execute(rows);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class WriteExecutor {
      * @throws QueryException as {@link #execute}, or if the query fails
      */
     public static Written execute(WritePlan.EachFound write, Supplier<RowSource> found, ReadContext context) {
-        return new FoundWriter(write, context).execute(found);
+        return new ChangeStatement(write.table(), context).change(write, found);
     }
 
     /** Whether the write is one of one item whose key is known, so that {@link #executeEach} takes it. */
@@ -110,7 +110,7 @@ public final class WriteExecutor {
             try {
                 PendingWrite prepared = row == null
                         ? prepare(write, each, numbers)
-                        : new PutWriter((WritePlan.Put) write, each, numbers).prepare(row.evaluate(each));
+                        : new RowPut((WritePlan.Put) write, each, numbers).prepare(row.evaluate(each));
                 bytes += prepared == null ? 0 : WriteSender.bytes(prepared);
                 writes.add(prepared);
             } catch (QueryException refusal) {
@@ -126,16 +126,16 @@ public final class WriteExecutor {
 
     private static @Nullable PendingWrite prepare(WritePlan write, Arguments arguments, IdentityValues numbers) {
         return write instanceof WritePlan.Put put
-                ? new PutWriter(put, arguments, numbers).prepare(put.items().get(0))
+                ? new RowPut(put, arguments, numbers).prepare(put.items().get(0))
                 : prepare(write, arguments);
     }
 
     /** An update or delete; null if there is nothing to do. */
     static @Nullable PendingWrite prepare(WritePlan write, Arguments arguments) {
         if (write instanceof WritePlan.Update update) {
-            return new UpdateWriter(update, arguments).prepare();
+            return new RowUpdate(update, arguments).prepare();
         } else if (write instanceof WritePlan.Delete delete) {
-            return new DeleteWriter(delete, arguments).prepare();
+            return new RowDelete(delete, arguments).prepare();
         }
         throw new IllegalArgumentException("no write: " + write);
     }

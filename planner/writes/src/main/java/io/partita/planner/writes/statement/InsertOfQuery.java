@@ -9,7 +9,7 @@ import io.partita.planner.queries.HiddenAttributes;
 import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.writes.request.IdentityValues;
-import io.partita.planner.writes.request.PutWriter;
+import io.partita.planner.writes.request.RowPut;
 import io.partita.planner.writes.request.UpsertedRows;
 import io.partita.planner.writes.send.ChunkedWrites;
 import io.partita.planner.writes.send.Written;
@@ -18,16 +18,15 @@ import io.partita.planner.writes.send.Written;
  * INSERT, UPSERT and REPLACE of the rows of a query, in chunks, while the query goes on; after it, if the scan policy may
  * stop it. If it fails half-way, the message has the exact count of what was written.
  */
-final class QueryWriter {
+final class InsertOfQuery {
     private final WritePlan.PutEach put;
     private final ReadContext context;
-    private final PutWriter writer;
+    private final RowPut writer;
 
-    QueryWriter(WritePlan.PutEach put, ReadContext context, Sequences sequences) {
+    InsertOfQuery(WritePlan.PutEach put, ReadContext context, Sequences sequences) {
         this.put = put;
         this.context = context;
-        this.writer =
-                new PutWriter(put.put(), context.arguments(), new IdentityValues(sequences, context.execution(), 1));
+        this.writer = new RowPut(put.put(), context.arguments(), new IdentityValues(sequences, context.execution(), 1));
     }
 
     Written execute(RowSource rows) {

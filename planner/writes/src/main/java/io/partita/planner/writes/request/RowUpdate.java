@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * UPDATE of one item: one UpdateItem, on condition that the item exists, and a second one if the store cannot make of it
  * what is assigned.
  */
-public final class UpdateWriter {
+public final class RowUpdate {
     private final WritePlan.Update update;
     private final Arguments arguments;
 
-    public UpdateWriter(WritePlan.Update update, Arguments arguments) {
+    public RowUpdate(WritePlan.Update update, Arguments arguments) {
         this.update = update;
         this.arguments = arguments;
     }

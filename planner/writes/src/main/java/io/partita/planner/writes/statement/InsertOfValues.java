@@ -8,7 +8,7 @@ import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.writes.request.IdentityValues;
-import io.partita.planner.writes.request.PutWriter;
+import io.partita.planner.writes.request.RowPut;
 import io.partita.planner.writes.request.UpsertedRows;
 import io.partita.planner.writes.send.OutdatedPlans;
 import io.partita.planner.writes.send.PendingWrite;
@@ -24,22 +24,22 @@ import java.util.List;
  * its chunk are written all the same, those of later chunks are not tried, and the message has the rows that failed and
  * the exact count of those that were written.
  */
-final class RowsWriter {
+final class InsertOfValues {
     /** How many rows that failed a message lists. */
     private static final int LISTED_ROWS = 10;
 
     private final WritePlan.Put put;
     private final WriteSender store;
-    private final PutWriter writer;
+    private final RowPut writer;
     private final MemoryBound memory;
     private final List<Item> images = new ArrayList<>();
     private long written;
 
-    RowsWriter(WritePlan.Put put, ReadContext context, Sequences sequences) {
+    InsertOfValues(WritePlan.Put put, ReadContext context, Sequences sequences) {
         this.put = put;
         this.memory = new MemoryBound(context.execution(), "of the items that it writes", "write fewer rows at a time");
         this.store = new WriteSender(context);
-        this.writer = new PutWriter(
+        this.writer = new RowPut(
                 put,
                 context.arguments(),
                 new IdentityValues(sequences, context.execution(), put.items().size()));

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * the item that was there tells whether anything was removed. Otherwise the item must exist, and a request that failed
  * its condition removed nothing.
  */
-public final class DeleteWriter {
+public final class RowDelete {
     private final WritePlan.Delete delete;
     private final Arguments arguments;
 
-    public DeleteWriter(WritePlan.Delete delete, Arguments arguments) {
+    public RowDelete(WritePlan.Delete delete, Arguments arguments) {
         this.delete = delete;
         this.arguments = arguments;
     }

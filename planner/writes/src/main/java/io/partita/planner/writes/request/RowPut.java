@@ -38,7 +38,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, UPSERT and REPLACE of one row: one request, and of a row that is there another one to update it. */
-public final class PutWriter {
+public final class RowPut {
     private final WritePlan.Put put;
     private final Arguments arguments;
     private final WriteOptions options;
@@ -47,7 +47,7 @@ public final class PutWriter {
     /** Null if the statement may write a row twice, or has only one. */
     private @Nullable UpsertedRows affected;
 
-    public PutWriter(WritePlan.Put put, Arguments arguments, IdentityValues numbers) {
+    public RowPut(WritePlan.Put put, Arguments arguments, IdentityValues numbers) {
         this.numbers = numbers;
         this.put = put;
         this.arguments = arguments;

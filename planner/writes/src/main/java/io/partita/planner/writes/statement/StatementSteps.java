@@ -26,8 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The writes of one statement, one after the other. None of their queries sees what another one writes. */
-public final class StepsWriter {
-    private StepsWriter() {}
+public final class StatementSteps {
+    private StatementSteps() {}
 
     /** The queries of the steps. */
     public interface Queries {
