@@ -7,7 +7,6 @@ import io.partita.engine.api.item.Numbers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.time.Month;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
@@ -21,21 +20,11 @@ public final class EncodedColumns {
 
     public static final int MOST_DIGITS = 18;
 
-    public static final long NOT_FIXED = Long.MIN_VALUE;
+    public static final long NOT_FIXED = DateDigits.NONE;
 
     /** The number of words that {@link #copyWords} writes. */
     public static final int WORDS = 3;
 
-    private static final int DATE_LENGTH = 10;
-
-    /** The bytes of "0000-00-", and what lifts each difference from them to its high bit if it is no digit or no hyphen. */
-    private static final long ZERO_MONTH = 0x2D30302D30303030L;
-
-    private static final long MONTH_MARGINS = 0x7F76767F76767676L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
-
-    private static final int[] DAYS =
-            Arrays.stream(Month.values()).mapToInt(Month::minLength).toArray();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long[] POWERS =
             LongStream.iterate(1, power -> 10 * power).limit(MOST_DIGITS + 1).toArray();
@@ -172,25 +161,9 @@ public final class EncodedColumns {
     /** Returns a date such as {@code 2024-05-17} as 20240517, or {@link #NOT_FIXED} for any other value, and for a leap day. */
     public long date(int place) {
         int at = starts[place] + 2;
-        if (lengths[place] != 2 + DATE_LENGTH || !isText(place)) {
-            return NOT_FIXED;
-        }
-        long digits = (long) LONGS.get(bytes, at) ^ ZERO_MONTH;
-        long pairs = digits * 10 + (digits >>> Byte.SIZE);
-        int century = (byte) pairs;
-        int year = (byte) (pairs >>> (2 * Byte.SIZE));
-        int month = (byte) (pairs >>> (5 * Byte.SIZE));
-        int day = twoDigits(at + Long.BYTES);
-        boolean hasDigits = ((digits | (digits + MONTH_MARGINS)) & HIGH_BITS) == 0;
-        return hasDigits && month >= 1 && month <= 12 && day >= 1 && day <= DAYS[month - 1]
-                ? ((century * 100L + year) * 100 + month) * 100 + day
+        return lengths[place] == 2 + DateDigits.LENGTH && isText(place)
+                ? DateDigits.of((long) LONGS.get(bytes, at), bytes[at + Long.BYTES], bytes[at + Long.BYTES + 1])
                 : NOT_FIXED;
-    }
-
-    private int twoDigits(int at) {
-        int tens = bytes[at] - '0';
-        int ones = bytes[at + 1] - '0';
-        return tens >= 0 && tens <= 9 && ones >= 0 && ones <= 9 ? tens * 10 + ones : -1;
     }
 
     /** Copies the bytes of a value, padded with zeros, or returns false if they are too many. Values with the same words are equal. */

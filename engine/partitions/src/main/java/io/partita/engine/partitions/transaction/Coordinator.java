@@ -16,6 +16,7 @@ import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -184,20 +185,13 @@ public final class Coordinator {
     }
 
     private Result attempt(List<Part> parts, @Nullable TokenHome home, ReadGuards guards) {
-        if (isAlone() && guards.ranges().isEmpty()) {
-            return writeTogether(parts, home);
-        }
-        Map<Integer, SetWrites> shares = SetWrites.of(parts);
-
-        if (shares.size() == 1
-                && guards.ranges().isEmpty()
-                && parts.size() <= MOST_OF_ONE_ENTRY
-                && shares.values().iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1) {
+        if (guards.ranges().isEmpty() && fitOneEntry(parts)) {
             return writeTogether(parts, home);
         }
         Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
-        shares.forEach((replicaSetId, writes) ->
-                pieces.put(replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
+        SetWrites.of(parts)
+                .forEach((replicaSetId, writes) -> pieces.put(
+                        replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
         boolean addsChildren = !isAlone() && parts.stream().map(Part::write).anyMatch(SharedLocks::replacesStamp);
 
         for (int attempt = 1; ; attempt++) {
@@ -210,6 +204,16 @@ public final class Coordinator {
             }
             fence.accumulateAndGet(barred.fence(), Math::max);
         }
+    }
+
+    /** A single engine takes a command of any size. */
+    private boolean fitOneEntry(List<Part> parts) {
+        if (isAlone()) {
+            return true;
+        }
+        Collection<SetWrites> shares = SetWrites.of(parts).values();
+        return shares.size() == 1
+                && shares.iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1;
     }
 
     /** Writes the items of one replica set with one command, and without locks. */

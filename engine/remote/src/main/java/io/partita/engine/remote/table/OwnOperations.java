@@ -13,6 +13,7 @@ import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.VersionFence;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
@@ -43,21 +44,6 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
  */
 final class OwnOperations {
     private OwnOperations() {}
-
-    private record ServerFence(Nodes nodes, String table, long version) implements Fence {
-        @Override
-        public void check() {
-            TableDeclarations now = describeSchema(nodes, table);
-            if (now != null && now.status().version() != version) {
-                throw StoreException.schemaChanged(table);
-            }
-        }
-
-        @Override
-        public <T> T around(Supplier<T> calls) {
-            return new WritePrecondition(version + " " + table, () -> {}).apply(calls);
-        }
-    }
 
     static void truncate(Nodes nodes, String table) {
         nodes.call(
@@ -101,7 +87,7 @@ final class OwnOperations {
             return new TableDeclarations(
                     SchemaEncoding.decode(item.get("schema")),
                     SchemaTags.others(tags),
-                    new SchemaStatus(version, true, fault, new ServerFence(nodes, table, version)),
+                    new SchemaStatus(version, true, fault, fence(nodes, table, version)),
                     item.get("order") instanceof MapValue order ? order.entries() : Map.of());
         } catch (StoreException newer) {
             // Without the version, this driver cannot overwrite what it has not understood.
@@ -151,5 +137,16 @@ final class OwnOperations {
                     "The answer to " + operation + " cannot be read; use a driver of the server's release",
                     malformed);
         }
+    }
+
+    private static Fence fence(Nodes nodes, String table, long version) {
+        return new VersionFence(table, version, OwnOperations::behind, () -> {
+            TableDeclarations now = describeSchema(nodes, table);
+            return now == null ? version : now.status().version();
+        });
+    }
+
+    private static <T> T behind(String header, Supplier<T> calls) {
+        return new WritePrecondition(header, () -> {}).apply(calls);
     }
 }

@@ -38,6 +38,7 @@ import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.VersionFence;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.protocol.Authentication;
@@ -292,7 +293,7 @@ final class SessionStore extends ForwardingStore {
 
     /** Only its draft can change a fork. */
     private TableDescription fenced(TableDescription table) {
-        return ForkName.isFork(table.name()) ? table : SessionFence.addedTo(table, stores, store);
+        return ForkName.isFork(table.name()) ? table : withFence(table);
     }
 
     /** A single server knows all its tables. */
@@ -404,5 +405,23 @@ final class SessionStore extends ForwardingStore {
         return ANSWERS.contains(code)
                 || code == ErrorCode.UNKNOWN_OUTCOME
                 || (code == ErrorCode.UNAVAILABLE && nanos > PROMPT_NANOS);
+    }
+
+    /** Adds the fence that a request would give a description. A session needs it, because another client may take over its change. */
+    private TableDescription withFence(TableDescription table) {
+        TableDescription.SchemaStatus status = table.schemaStatus();
+        VersionFence fence = new VersionFence(
+                table.name(),
+                status.version(),
+                stores::behindFence,
+                () -> store.describeTable(table.name()).schemaStatus().version());
+        return new TableDescription(
+                table.definition(),
+                table.status(),
+                table.version(),
+                table.created(),
+                table.size(),
+                table.indexes(),
+                new TableDescription.SchemaStatus(status.version(), status.guardsWrites(), status.fault(), fence));
     }
 }

@@ -64,7 +64,7 @@ import io.partita.planner.writes.send.Written;
 import io.partita.planner.writes.statement.QueriedItems;
 import io.partita.planner.writes.statement.ReturnedRows;
 import io.partita.planner.writes.statement.RowSource;
-import io.partita.planner.writes.statement.StepsWriter;
+import io.partita.planner.writes.statement.StatementSteps;
 import io.partita.planner.writes.statement.WriteExecutor;
 import io.partita.planner.writes.transaction.LockedRows;
 import io.partita.planner.writes.transaction.Transaction;
@@ -629,7 +629,7 @@ public final class PlanExecutor {
 
     private Written written(WritePlan write, ReadContext context) {
         if (write instanceof WritePlan.Steps steps) {
-            return StepsWriter.execute(steps, queriesOf(steps, context), context, catalog.sequences());
+            return StatementSteps.execute(steps, queriesOf(steps, context), context, catalog.sequences());
         } else if (write instanceof WritePlan.EachFound found) {
             return WriteExecutor.execute(found, () -> found(found, context, null), context);
         }
@@ -648,8 +648,8 @@ public final class PlanExecutor {
         }
     }
 
-    private StepsWriter.Queries queriesOf(WritePlan.Steps write, ReadContext context) {
-        return new StepsWriter.Queries() {
+    private StatementSteps.Queries queriesOf(WritePlan.Steps write, ReadContext context) {
+        return new StatementSteps.Queries() {
             @Override
             public @Nullable ReadState sharedState() {
                 List<Plan.Reading> queries = write.queries().toList();

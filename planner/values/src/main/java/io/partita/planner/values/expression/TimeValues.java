@@ -1,5 +1,6 @@
 package io.partita.planner.values.expression;
 
+import io.partita.engine.api.encoding.DateDigits;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
@@ -14,7 +15,6 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.Month;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
@@ -319,7 +319,7 @@ public final class TimeValues {
             if (value instanceof StringValue text) {
                 if (isComparable(text.value())) {
                     return value;
-                } else if (text.value().length() == DATE_LENGTH && beginsWithDate(text.value())) {
+                } else if (text.value().length() == DATE_LENGTH && DateDigits.of(text.value()) != DateDigits.NONE) {
                     return AttributeValue.of(text.value().concat(MIDNIGHT));
                 }
                 String local = clockInUtc(text.value());
@@ -380,7 +380,7 @@ public final class TimeValues {
     private static boolean isComparable(String text) {
         int length = text.length();
         if (length < 19
-                || !beginsWithDate(text)
+                || DateDigits.of(text) == DateDigits.NONE
                 || text.charAt(10) != 'T'
                 || text.charAt(13) != ':'
                 || text.charAt(16) != ':'
@@ -397,21 +397,6 @@ public final class TimeValues {
         }
         return length == 19
                 || (text.charAt(19) == '.' && length > 20 && length <= 29 && text.charAt(length - 1) != '0');
-    }
-
-    /** The 29th of February is for the calendar to judge. */
-    private static boolean beginsWithDate(String text) {
-        return text.charAt(4) == '-'
-                && text.charAt(7) == '-'
-                && isWithin(text, 0, 0, 99)
-                && isWithin(text, 2, 0, 99)
-                && isWithin(text, 5, 1, 12)
-                && isWithin(
-                        text,
-                        8,
-                        1,
-                        Month.of(10 * (text.charAt(5) - '0') + text.charAt(6) - '0')
-                                .minLength());
     }
 
     private static boolean isWithin(String text, int at, int least, int most) {
