@@ -112,8 +112,10 @@ class VectorSqlTest {
 
     @Test
     void aLiteralBesideAVectorIsOneAndAnIndexTakesAnyName() throws SQLException {
-        assertThat(ids("SELECT CAST('[1,2,3]' AS vector) = '[1, 2, 3.0]' AND '[1,2]' <> CAST('[1,3]' AS vector)"))
-                .isEqualTo("true");
+        assertThat(
+                        ids(
+                                "SELECT 1 WHERE CAST('[1,2,3]' AS vector) = '[1, 2, 3.0]' AND '[1,2]' <> CAST('[1,3]' AS vector)"))
+                .isEqualTo("1");
         client.run("CREATE TABLE sizes (id INT PRIMARY KEY, \"maß\" vector(2))");
         client.run("CREATE INDEX ON sizes USING hnsw (\"maß\" vector_l2_ops)");
         assertThat(plan("SELECT id FROM sizes ORDER BY \"maß\" <-> '[0,0]' LIMIT 1"))
