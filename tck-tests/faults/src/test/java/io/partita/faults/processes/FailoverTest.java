@@ -2,6 +2,7 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.ReleasedJar;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class FailoverTest {
     private static final int KILLS = Integer.getInteger("processes.kills", 20);
+
+    /** Runs the nodes of the last release, for a comparison. */
+    private static final boolean IS_RELEASED = Boolean.getBoolean("processes.released");
+
     private static final int CLIENTS = 4;
     private static final int WARM_UP = 200;
     private static final long SETTLE_NANOS = 1_500_000_000;
@@ -30,6 +35,9 @@ class FailoverTest {
     void everyKillOfTheLeaderIsFollowedByAnotherLeader() throws Exception {
         List<Long> pauses = new ArrayList<>();
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            for (int node = 0; IS_RELEASED && node < cluster.size(); node++) {
+                cluster.node(node).install(ReleasedJar.of(ReleasedJar.LAST));
+            }
             cluster.start();
             List<Request> history;
             try (Load load = new Load(cluster, CLIENTS, 1)) {

@@ -118,9 +118,16 @@ public final class UserCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.change(identities -> identities.deleteUser(name));
+            boolean wasLast = credentials
+                    .change(identities -> identities.deleteUser(name))
+                    .users()
+                    .isEmpty();
             output.print(
-                    Map.of("deleted", name), List.of("The user " + name + " and all its access keys are deleted."));
+                    Map.of("deleted", name),
+                    List.of("The user " + name + " and all its access keys are deleted."
+                            + (wasLast
+                                    ? " No user is left, so no client is admitted until you run partita user create."
+                                    : "")));
         });
     }
 

@@ -468,7 +468,7 @@ public final class NodeProcess implements AutoCloseable {
         ClusterNode node = state.node(identity.name());
         ReplicaSetMembers metadata = state.set(ClusterState.METADATA_SET_ID);
         if (node == null || metadata == null) {
-            return "the node has not joined a cluster yet";
+            return "the node has not joined a cluster yet; its log says why it cannot reach a node of --join, such as another key";
         } else if (node.state() != ClusterNode.State.UP) {
             return "the node is " + node.state().name().toLowerCase(Locale.ROOT);
         } else if (!view.hasPeerLevel()) {

@@ -61,7 +61,7 @@ final class MajorityCheck {
                     "Replica set " + replicaSetId + " has no majority: this node cannot reach " + gone.size()
                             + " of its "
                             + all.size() + " nodes (" + String.join(", ", gone)
-                            + "). Start them, or repair the network to them");
+                            + "). Start them, or repair the network to them. The log of this node has the cause for each");
         }
     }
 
