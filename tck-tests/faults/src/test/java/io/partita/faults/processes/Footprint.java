@@ -5,26 +5,18 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a running node takes of its machine. The heap is measured after a full collection. */
+/** What a running node takes of its machine. The heap is the total of a histogram, which counts the live objects of one moment. */
 record Footprint(long heapMegabytes, long threads, long openFiles, long diskMegabytes) {
-    private static final Pattern USED = Pattern.compile("used (\\d+)K");
-
     static Footprint of(ProcessCluster cluster, int node) throws IOException {
         String pid = String.valueOf(cluster.node(node).pid());
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String unused = run(jcmd, pid, "GC.run");
-        long heap = run(jcmd, pid, "GC.heap_info")
-                .lines()
-                .filter(line -> line.contains(" total "))
-                .flatMap(line -> USED.matcher(line).results())
-                .mapToLong(used -> Long.parseLong(used.group(1)))
-                .sum();
+        String[] histogram = run(jcmd, pid, "GC.class_histogram").strip().split("\s+", -1);
+        long heap = Long.parseLong(histogram[histogram.length - 1]);
         String disk = run("du", "-sm", cluster.data(node).toString());
         return new Footprint(
-                heap >> 10,
+                heap >> 20,
                 entries(pid, "task"),
                 entries(pid, "fd"),
                 Long.parseLong(disk.substring(0, disk.indexOf('\t'))));

@@ -29,7 +29,7 @@ class ElectroDbTest {
 
     @Test
     void bothFindTheSameItemsAtTheSameCost() throws Exception {
-        PROGRAMS.with("shop.cjs").install("electrodb@3.9.3", "@aws-sdk/client-dynamodb@3.1189.0");
+        PROGRAMS.with("shop.cjs").install("electrodb@3.9.3", "@aws-sdk/client-dynamodb@3.1200.0");
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
                 Client client = new Client(
                                 "jdbc:partita://" + amazon.address() + "?scanPolicy=reject&consistentReads=false")

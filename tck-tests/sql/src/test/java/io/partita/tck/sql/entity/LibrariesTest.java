@@ -30,7 +30,8 @@ class LibrariesTest {
                         "dynamodb-onetable@2.7.7",
                         "dynamodb-toolbox@2.10.6",
                         "dynamoose@4.2.0",
-                        "@aws-sdk/client-dynamodb@3.1189.0",
+                        "@aws-sdk/client-dynamodb@3.1200.0",
+                        "@aws-sdk/util-dynamodb@3.996.11",
                         "@aws-sdk/lib-dynamodb@3.1186.0");
         if (!Files.exists(PYTHON)) {
             List<String> unused = PROGRAMS.run(
