@@ -121,13 +121,15 @@ final class CatalogFunctions {
                         ? call.text(1)
                         : "pg_class") {
                     case "pg_class" -> comment(call, 0);
+                    case "pg_namespace" ->
+                        call.number(0) == PgNamespace.PUBLIC.oid() ? PgNamespace.PUBLIC_COMMENT : null;
                     case "pg_constraint" ->
                         Optional.ofNullable(call.objects().constraints().get(call.number(0)))
                                 .map(PgConstraint::comment)
                                 .orElse(null);
                     default -> null;
                 }),
-                // Only tables and their parts have comments.
+                // Databases and roles have no comments.
                 of("SHOBJ_DESCRIPTION(object NUMBER, catalog STRING) STRING", call -> null),
                 of("COL_DESCRIPTION(table NUMBER, column NUMBER) STRING", call -> comment(call, (int) call.number(1))));
     }

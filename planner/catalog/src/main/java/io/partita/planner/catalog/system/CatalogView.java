@@ -27,6 +27,7 @@ public final class CatalogView implements PgRelation {
 
     static final long PG_CLASS = 1259;
     static final long PG_CONSTRAINT = 2606;
+    static final long PG_NAMESPACE = 2615;
 
     private static final long FIRST_OID = 12_000;
 

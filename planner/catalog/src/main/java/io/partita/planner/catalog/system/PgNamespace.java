@@ -11,6 +11,9 @@ public enum PgNamespace {
     /** The temporary tables and views of the session. */
     PG_TEMP_1(16_000);
 
+    /** PostgreSQL's comment on the schema public, which code generators copy. */
+    static final String PUBLIC_COMMENT = "standard public schema";
+
     private final long oid;
 
     PgNamespace(long oid) {

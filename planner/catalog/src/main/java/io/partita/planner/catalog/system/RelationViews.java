@@ -114,7 +114,15 @@ final class RelationViews {
                     .with("adrelid", column -> column.relation().oid())
                     .with("adnum", PgAttribute::number)
                     .with("adbin", (objects, column) -> new PgDefault(objects).node(column)),
-            CatalogView.of("pg_description", RelationViews::remarks)
+            CatalogView.of(
+                            "pg_description",
+                            objects -> Stream.concat(
+                                    Stream.of(new Remark(
+                                            PgNamespace.PUBLIC.oid(),
+                                            CatalogView.PG_NAMESPACE,
+                                            0,
+                                            PgNamespace.PUBLIC_COMMENT)),
+                                    remarks(objects)))
                     .with("objoid", Remark::oid)
                     .with("classoid", Remark::catalog)
                     .with("objsubid", Remark::column)
