@@ -117,7 +117,10 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
                 && binding.options().dialect().isSql()) {
             table.primaryKey().stream()
                     .filter(table::isTimestamp)
-                    .forEach(name -> examples.compute(name, (same, none) -> sampled(name)));
+                    .forEach(name -> examples.compute(
+                            name,
+                            (same, none) ->
+                                    binding.catalog().samples().forms(table).exampleOfKey(name)));
         }
         return examples;
     }

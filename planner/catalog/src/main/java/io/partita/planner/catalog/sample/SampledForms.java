@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The forms in which an application stores times and JSON, as some of its items show them. Immutable. */
 public final class SampledForms {
@@ -25,6 +26,11 @@ public final class SampledForms {
     private static final double AGREEMENT = 0.9;
 
     private static final Pattern FRACTION = Pattern.compile("\\.0+");
+
+    private static final Pattern PADDED = Pattern.compile("\\.\\d*0(?!\\d)");
+
+    /** Each attribute with the forms in which one of its fractions of a second ends in a zero. */
+    private final Set<Map.Entry<String, AttributeValue>> padded = new HashSet<>();
 
     private final Map<String, AttributeValue> examples = new TreeMap<>();
     private final Set<String> withJson = new HashSet<>();
@@ -37,6 +43,10 @@ public final class SampledForms {
             values.merge(name, Truth.isKnown(value) ? 1 : 0, Integer::sum);
             if (form != null) {
                 forms.computeIfAbsent(name, none -> new ArrayList<>()).add(form);
+                if (value instanceof AttributeValue.StringValue time
+                        && PADDED.matcher(time.value()).find()) {
+                    padded.add(Map.entry(name, form));
+                }
             }
         }));
         forms.forEach((name, seen) -> {
@@ -67,6 +77,17 @@ public final class SampledForms {
     /** A value in the usual form of each attribute that has one. It is the value of no item. */
     public Map<String, AttributeValue> examples() {
         return Collections.unmodifiableMap(examples);
+    }
+
+    /**
+     * The example for the spelling of a key, or null. Its fraction ends in a zero only if that of an item does. SQL leaves such zeros out, and would
+     * otherwise take its own times for those of a program that pads them.
+     */
+    public @Nullable AttributeValue exampleOfKey(String attribute) {
+        AttributeValue example = examples.get(attribute);
+        return example instanceof AttributeValue.StringValue time && !padded.contains(Map.entry(attribute, example))
+                ? AttributeValue.of(time.value().replaceFirst("(\\.0*)0", "$11"))
+                : example;
     }
 
     /** Whether any value of an attribute is JSON text. */

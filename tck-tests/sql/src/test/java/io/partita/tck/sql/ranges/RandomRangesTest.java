@@ -73,7 +73,8 @@ class RandomRangesTest {
     @Tag("dynalite")
     void onBucketsAtAmazon(long seed) throws IOException, SQLException {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
-                Connection keyed = DriverManager.getConnection(amazon.url() + "&timeZone=Europe/Berlin");
+                Connection keyed =
+                        DriverManager.getConnection(amazon.url() + "&timeZone=Europe/Berlin&atomicStatements=false");
                 Connection reference = DriverManager.getConnection(
                         "jdbc:partita:mem:beside-buckets" + seed + "?timeZone=Europe/Berlin")) {
             new Comparison(seed, " WITH (ordered = true)", keyed, reference).run();
