@@ -280,4 +280,15 @@ class OverlappingDefinitionsTest {
             }
         }
     }
+
+    @Test
+    void aTableCannotTakeTheNameOfItsOwnIndex() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?dialect=postgresql")) {
+            rows(connection, "CREATE TABLE a (id INT PRIMARY KEY, n INT)");
+            rows(connection, "CREATE INDEX d ON a (n)");
+
+            assertThatCode(() -> rows(connection, "ALTER TABLE a RENAME TO d"))
+                    .hasMessageContaining("an index of the table");
+        }
+    }
 }

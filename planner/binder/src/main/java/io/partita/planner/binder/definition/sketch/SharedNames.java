@@ -51,10 +51,14 @@ public final class SharedNames {
         }
     }
 
-    /** The same for a new name of the table, which has to differ from its present one. */
+    /** The same for a new name of the table, which has to differ from its present one and from those of its indexes. */
     public void requireFreeBeside(Identifier name) {
         if (applies() && name.text().equals(StoredNames.shown(own))) {
             throw taken("the table itself", name.position());
+        } else if (applies()
+                && graph.owners(SchemaObject.index(name.folded().text())).stream()
+                        .anyMatch(table -> table.isSqlTable() && table.name().equals(own))) {
+            throw taken("an index of the table", name.position());
         }
         requireFree(name);
     }
