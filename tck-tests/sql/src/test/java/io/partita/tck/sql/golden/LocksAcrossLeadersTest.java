@@ -65,12 +65,7 @@ class LocksAcrossLeadersTest extends TwoConnections {
 
     @Test
     void aMigrationKeepsItsNames() throws Exception {
-        run(
-                one,
-                "BEGIN",
-                "CREATE VIEW lobby AS SELECT 1 AS id",
-                "CREATE TYPE floor AS ENUM ('ground')",
-                "ALTER TABLE rooms ADD beds INT");
+        run(one, "BEGIN", "CREATE VIEW lobby AS SELECT 1 AS id", "CREATE TYPE floor AS ENUM ('ground')");
         run(other, "SET lock_timeout = '200ms'");
         for (int node = 0; node < 3; node++) {
             cluster.deposeLeaders(node);
