@@ -97,8 +97,11 @@ class ClusterSecretTest {
 
             listeners.require();
 
+            // The thread of the connection may read a request before it learns of the change.
+            Exchange.await("it is refused", () -> !Exchange.succeeds(exchange.send(new byte[1])));
+            handled.set(0);
             assertThat(Exchange.succeeds(exchange.send(new byte[1]))).isFalse();
-            assertThat(handled).hasValue(1);
+            assertThat(handled).hasValue(0);
         }
     }
 }
