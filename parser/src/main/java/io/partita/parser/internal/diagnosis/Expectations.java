@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Expectations {
     /**
+     * The place at which a text stops being a statement.
+     *
      * @param at the index of the token that stands in the way
      * @param types the types that would not
      */

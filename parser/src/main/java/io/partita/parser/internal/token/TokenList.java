@@ -34,7 +34,11 @@ public final class TokenList implements TokenStream {
         return of(source, true);
     }
 
-    /** @param isSql whether dollar quotes begin a text; in PartiQL they are part of a name */
+    /**
+     * Cuts a text into tokens.
+     *
+     * @param isSql whether dollar quotes begin a text; in PartiQL they are part of a name
+     */
     public static TokenList of(Source source, boolean isSql) {
         TokenCursor cursor = new TokenCursor(source.text(), isSql);
         List<CommonToken> tokens = new ArrayList<>();

@@ -21,7 +21,11 @@ public final class GroupFailures {
 
     private GroupFailures() {}
 
-    /** @param leader the member to ask instead, if it is known */
+    /**
+     * The refusal of a member that does not lead.
+     *
+     * @param leader the member to ask instead, if it is known
+     */
     public static StoreException notLeader(String group, @Nullable HostAndPort leader) {
         return new StoreException(
                 ErrorCode.UNAVAILABLE,

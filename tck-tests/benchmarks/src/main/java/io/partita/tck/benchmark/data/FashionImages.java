@@ -21,7 +21,11 @@ public record FashionImages(List<float[]> vectors) {
 
     private static final int HEADER_BYTES = 16;
 
-    /** @param part {@code train} or {@code t10k} */
+    /**
+     * Reads the first images of the data set.
+     *
+     * @param part {@code train} or {@code t10k}
+     */
     public static FashionImages read(String part, int count) throws IOException {
         Path file = Path.of(
                 System.getProperty("fashion.mnist", "/usr/share/datasets/fashion-mnist"),

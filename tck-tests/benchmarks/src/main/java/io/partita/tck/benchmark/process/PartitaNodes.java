@@ -50,7 +50,11 @@ public final class PartitaNodes implements AutoCloseable {
         return start(directory, List.of());
     }
 
-    /** @param options what each is told beside the usual */
+    /**
+     * Starts the nodes of a cluster.
+     *
+     * @param options what each is told beside the usual
+     */
     public static PartitaNodes start(Path directory, List<String> options) throws IOException, InterruptedException {
         PartitaNodes cluster = new PartitaNodes(Files.createDirectories(directory), options);
         for (int ignored : PARTITIONS) {

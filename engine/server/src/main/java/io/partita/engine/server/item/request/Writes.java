@@ -69,7 +69,11 @@ public final class Writes {
         return item;
     }
 
-    /** @throws ServiceException VALIDATION if values are wanted that only an update has */
+    /**
+     * Checks ReturnValues of a put or a delete.
+     *
+     * @throws ServiceException VALIDATION if values are wanted that only an update has
+     */
     public static void checkOldValues(Parameters request) {
         String values = request.get(ItemMembers.RETURN_VALUES, "NONE");
         if (!values.equals("ALL_OLD") && !values.equals("NONE")) {

@@ -294,7 +294,11 @@ public final class TableSketch {
         return columns.stream().filter(slot -> slot.name().equals(column)).findFirst();
     }
 
-    /** @throws QueryException UNKNOWN_COLUMN */
+    /**
+     * Finds a column that the statement needs.
+     *
+     * @throws QueryException UNKNOWN_COLUMN
+     */
     public Slot existing(Identifier column, String cure) {
         String hint = WrittenNames.hint(column, columnNames());
         return find(column)

@@ -101,7 +101,11 @@ public final class MeteredStore {
         }
     }
 
-    /** @param isOnly whether the access has no other keys and no other reads */
+    /**
+     * Reads items by their keys.
+     *
+     * @param isOnly whether the access has no other keys and no other reads
+     */
     public BatchGetResponse getEach(
             String table, List<PrimaryKey> keys, Projection projection, boolean consistent, boolean isOnly) {
         checkRead();
@@ -117,7 +121,11 @@ public final class MeteredStore {
         }
     }
 
-    /** @param isLast whether a first page is all that the access reads; null if the access has other reads */
+    /**
+     * Reads one page of a query.
+     *
+     * @param isLast whether a first page is all that the access reads; null if the access has other reads
+     */
     public Page query(QueryRequest request, @Nullable Predicate<Page> isLast) {
         return page(
                 snapshot -> store.query(request.withOptions(request.options().in(snapshot))), isLast);
@@ -127,7 +135,11 @@ public final class MeteredStore {
         return scan(request, null);
     }
 
-    /** @param isLast as for a query */
+    /**
+     * Reads one page of a scan.
+     *
+     * @param isLast as for a query
+     */
     public Page scan(ScanRequest request, @Nullable Predicate<Page> isLast) {
         return page(snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), isLast);
     }
