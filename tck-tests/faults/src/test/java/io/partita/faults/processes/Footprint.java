@@ -12,7 +12,7 @@ record Footprint(long heapMegabytes, long threads, long openFiles, long diskMega
     static Footprint of(ProcessCluster cluster, int node) throws IOException {
         String pid = String.valueOf(cluster.node(node).pid());
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String[] histogram = run(jcmd, pid, "GC.class_histogram").strip().split("\s+", -1);
+        String[] histogram = run(jcmd, pid, "GC.class_histogram").strip().split("\\s+", -1);
         long heap = Long.parseLong(histogram[histogram.length - 1]);
         String disk = run("du", "-sm", cluster.data(node).toString());
         return new Footprint(

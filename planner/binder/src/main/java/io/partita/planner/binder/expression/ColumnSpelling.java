@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells how the column that a scalar reads stores its texts, bytes and times. */
 final class ColumnSpelling {
-    private final ExpressionBinder expressions;
+
     private final Binding binding;
     private final ScalarTypes types;
     private final @Nullable Scope scope;
 
     ColumnSpelling(ExpressionBinder expressions, @Nullable Scope scope) {
-        this.expressions = expressions;
+
         this.binding = expressions.binding();
         this.types = expressions.types();
         this.scope = scope;
