@@ -93,8 +93,8 @@ class PeersTest {
         boolean hasFraction = drawn.parameters().stream()
                 .anyMatch(each -> each.parameter() instanceof BigDecimal number && number.scale() > 0);
 
-        boolean mayBeUnneeded =
-                drawn.text().matches(".* (AND|OR|ON .* WHERE) .*") || theirs.rows().equals(List.of("0 rows"));
+        boolean mayBeUnneeded = drawn.text().matches(".* (AND|OR|ON .* WHERE) .*")
+                || theirs.rows().equals(List.of("0 rows"));
         boolean isOfValue =
                 ours.refusal().matches("220(01|03|23) .*") || theirs.refusal().matches("2200[37] .*");
         return ours.refusal().contains("empty")
