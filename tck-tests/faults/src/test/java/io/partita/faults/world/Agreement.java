@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What must be true when nothing has gone wrong for a while: replicas are alike, and indexes say what their table says. */
-final class Agreement {
+public final class Agreement {
     private static final Duration GLANCE = Duration.ofMillis(100);
     private static final int MOST_GLANCES = 1_200;
     private static final int LATE_MOVES = 10;
@@ -35,12 +35,12 @@ final class Agreement {
 
     private final WorldCluster cluster;
 
-    Agreement(WorldCluster cluster) {
+    public Agreement(WorldCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Waits until everybody has applied everything and no index lags behind. */
-    void await() {
+    public void await() {
         Scheduler scheduler = cluster.network().scheduler();
         for (int glance = 0; glance < MOST_GLANCES; glance++) {
             if (cluster.sets().stream().allMatch(Agreement::indexesKeepUp)
@@ -133,7 +133,7 @@ final class Agreement {
         }
     }
 
-    void checkReplicas() {
+    public void checkReplicas() {
         for (SimulatedSet set : cluster.sets()) {
             awaitSettled(set);
             // While a set was awaited, the balancer may have begun another move, whose copies are no leftovers.
@@ -175,7 +175,7 @@ final class Agreement {
     }
 
     /** Holds every index against the table, as a process reads them. */
-    static void checkIndexes(ItemStore store) {
+    public static void checkIndexes(ItemStore store) {
         Map<ItemKey, Row> rows = rows("table", scan(store, null, true));
         Map<ItemKey, Row> byGroup = new TreeMap<>(rows);
         byGroup.values().removeIf(row -> row.group() == null);

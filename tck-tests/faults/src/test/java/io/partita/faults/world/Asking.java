@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a process does for somebody else, who outlives it. */
-final class Asking<T> {
+public final class Asking<T> {
     private static final Duration GLANCE = Duration.ofMillis(200);
 
     private final WorldCluster cluster;
@@ -20,7 +20,7 @@ final class Asking<T> {
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private @Nullable StoreException failure;
 
-    Asking(WorldCluster cluster, Site site, Function<NodeProcess, T> operation) {
+    public Asking(WorldCluster cluster, Site site, Function<NodeProcess, T> operation) {
         this.cluster = cluster;
         this.site = site;
         this.operation = operation;
@@ -31,7 +31,7 @@ final class Asking<T> {
      *
      * @throws StoreException what it throws; UNKNOWN_OUTCOME if it ends meanwhile, UNAVAILABLE if none runs
      */
-    T answer() {
+    public T answer() {
         return answerIn("operation");
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 
 /** What goes wrong in a world, one after the other and at the same time. */
-final class Faults {
+public final class Faults {
     private static final Duration LULL = Duration.ofMillis(250);
     private static final int STEPS_PER_STOP = 60;
 
@@ -17,13 +17,13 @@ final class Faults {
     private Duration rest = Duration.ZERO;
     private boolean over;
 
-    Faults(WorldCluster cluster) {
+    public Faults(WorldCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }
 
     /** Goes on until it is over. */
-    void happen() {
+    public void happen() {
         Scheduler scheduler = cluster.network().scheduler();
         cluster.onTransactionStep(this::stopCoordinator);
         while (!over) {
@@ -117,7 +117,7 @@ final class Faults {
     }
 
     /** Nothing goes wrong any more, and everybody is there again. */
-    void end() {
+    public void end() {
         over = true;
         heal();
     }

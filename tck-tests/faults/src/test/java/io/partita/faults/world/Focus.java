@@ -1,7 +1,7 @@
 package io.partita.faults.world;
 
 /** What a world certainly has. A search for one kind of defect needs fewer worlds with it. */
-enum Focus {
+public enum Focus {
     /** The seed decides everything. */
     NONE,
     /** Several clients that commit transactions. */

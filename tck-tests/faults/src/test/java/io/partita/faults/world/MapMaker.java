@@ -28,7 +28,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /** Splits partitions of a table and of its indexes, and moves them to other sets, while they are written to. */
-final class MapMaker {
+public final class MapMaker {
     private static final Duration LULL = Duration.ofMillis(200);
     private static final int MOST_PARTITIONS = 24;
 
@@ -36,13 +36,13 @@ final class MapMaker {
     private final Random random;
     private final String name;
 
-    MapMaker(WorldCluster cluster, String name) {
+    public MapMaker(WorldCluster cluster, String name) {
         this.name = name;
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }
 
-    void use(int changes) {
+    public void use(int changes) {
         Scheduler scheduler = cluster.network().scheduler();
         for (int i = 0; i < changes; i++) {
             scheduler.pause(scheduler.about(LULL));

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The table that the clients of a world use. */
-final class Schema {
-    static final String TABLE = "items";
+public final class Schema {
+    public static final String TABLE = "items";
     static final String BY_GROUP = "by-group";
     static final String BY_VALUE = "by-value";
 
@@ -25,12 +25,12 @@ final class Schema {
     private static final KeyAttribute SORT = new KeyAttribute("sk", AttributeType.N);
 
     /** One that comes and goes. */
-    static final IndexDefinition LATE =
+    public static final IndexDefinition LATE =
             index("late", new KeySchema(new KeyAttribute("g", AttributeType.S), null), IndexProjection.ALL);
 
     private Schema() {}
 
-    static TableDefinition definition() {
+    public static TableDefinition definition() {
         return new TableDefinition(
                 TABLE,
                 new KeySchema(PARTITION, SORT),
@@ -48,7 +48,7 @@ final class Schema {
     }
 
     /** The same table with ordered keys, whose indexes also have the items without a group or value. */
-    static TableDefinition ordered() {
+    public static TableDefinition ordered() {
         TableDefinition hashed = definition();
         return TableDefinition.of(TABLE, hashed.key().inOrder())
                 .withIndexes(hashed.indexes().stream()
@@ -64,17 +64,17 @@ final class Schema {
         return new IndexDefinition(name, IndexDefinition.Scope.GLOBAL, key, projection);
     }
 
-    static PrimaryKey key(ItemKey key) {
+    public static PrimaryKey key(ItemKey key) {
         return new PrimaryKey(AttributeValue.of(key.partition()), AttributeValue.of(key.sort()));
     }
 
-    static ItemKey keyOf(Item item) {
+    public static ItemKey keyOf(Item item) {
         AttributeValue.StringValue partition = (AttributeValue.StringValue) item.get("pk");
         AttributeValue.NumberValue sort = (AttributeValue.NumberValue) item.get("sk");
         return new ItemKey(partition.value(), sort.value().intValueExact());
     }
 
-    static Item item(ItemKey key, String value, @Nullable String group) {
+    public static Item item(ItemKey key, String value, @Nullable String group) {
         Map<String, AttributeValue> attributes = new LinkedHashMap<>();
         attributes.put("pk", AttributeValue.of(key.partition()));
         attributes.put("sk", AttributeValue.of(key.sort()));

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which nothing is wrong but what must be expected. */
-final class SimulationTest {
+public final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
 
     /** Faults can keep the only world with locks among a few seeds from committing anything under them. */
     private static final int FURTHER_WITH_LOCKS = 2;
 
-    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 80, 500));
+    public static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 80, 500));
 
     @Test
     @Tag("scaled")

@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated machine. It runs the engine's {@link NodeProcess}, and keeps its disk from one run to the next. */
-final class Site {
+public final class Site {
     private static final Instant FIRST_DATE = Instant.parse("2026-01-01T00:00:00Z");
 
     private final int number;
@@ -57,8 +57,7 @@ final class Site {
     }
 
     /** The node, or null while it is down, starts or stops. */
-    @Nullable
-    NodeProcess node() {
+    public @Nullable NodeProcess node() {
         return node;
     }
 
@@ -171,7 +170,7 @@ final class Site {
     }
 
     /** What the clients of the running node use. */
-    ItemStore store() {
+    public ItemStore store() {
         return Objects.requireNonNull(store);
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Sites, and the replica sets that their nodes have made. Size and options follow from the seed. */
-final class WorldCluster {
+public final class WorldCluster {
     static final String NAME = "simulated";
     /** The name of activities that commit a transaction. */
     static final String COORDINATOR = "coordinator";
@@ -45,7 +45,7 @@ final class WorldCluster {
     private Consumer<Site> transactionFault = site -> {};
     private Function<BackedUpStore, ItemStore> serving = store -> store;
 
-    WorldCluster(Scheduler scheduler, Defect defect, Focus focus) {
+    public WorldCluster(Scheduler scheduler, Defect defect, Focus focus) {
         this(
                 scheduler,
                 defect,
@@ -63,12 +63,12 @@ final class WorldCluster {
         }
     }
 
-    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) {
+    public WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) {
         this(scheduler, defect, size, size, options);
     }
 
     /** @param started how many of the sites start by themselves */
-    WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOptions options) {
+    public WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOptions options) {
         Random random = scheduler.random();
         this.network = new Network(scheduler, size);
         this.sets = new SimulatedSets(network, defect);
@@ -150,7 +150,7 @@ final class WorldCluster {
     }
 
     /** A site at which a node runs, if there is one. */
-    Site anySite() {
+    public Site anySite() {
         List<Site> running = sites.stream().filter(site -> site.node() != null).toList();
         return running.isEmpty()
                 ? sites.get(0)
@@ -158,7 +158,7 @@ final class WorldCluster {
     }
 
     /** Whether no task is left, all nodes are ready or gone, and sets have the number and members that they should. */
-    boolean isAdministrated() {
+    public boolean isAdministrated() {
         return state().tasks().isEmpty()
                 // A surplus set ends only when its tokens have expired, which takes too long to simulate.
                 && (sets().size() <= 1 + PlacementPolicy.mostDataSets(state())
@@ -180,7 +180,7 @@ final class WorldCluster {
     }
 
     /** Lays something over the store of every node that starts from now on. */
-    void serveThrough(Function<BackedUpStore, ItemStore> layer) {
+    public void serveThrough(Function<BackedUpStore, ItemStore> layer) {
         serving = layer;
     }
 

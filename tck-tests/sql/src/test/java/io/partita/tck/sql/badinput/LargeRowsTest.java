@@ -1,8 +1,8 @@
 package io.partita.tck.sql.badinput;
 
-import io.partita.tck.sql.golden.ClusterHome;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import io.partita.tck.sql.store.Database;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;

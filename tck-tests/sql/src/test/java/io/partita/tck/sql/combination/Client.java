@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.shell.PartitaCommand;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.golden.GatewayClient;
-import io.partita.tck.sql.golden.Home;
+import io.partita.tck.sql.golden.home.Home;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,9 +1,9 @@
 package io.partita.tck.sql.combination;
 
 import io.partita.engine.api.StoreLocation;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.MemoryHome;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.nio.file.Path;
 
 /** How a client reaches its database. */

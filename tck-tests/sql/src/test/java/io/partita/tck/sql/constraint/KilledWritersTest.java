@@ -3,7 +3,7 @@ package io.partita.tck.sql.constraint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.fixtures.Seeds;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

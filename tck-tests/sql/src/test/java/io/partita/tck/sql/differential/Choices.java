@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The choices that a query is made of: from a seed, or those of a former run. A query becomes smaller by making its
  * choices fewer and smaller, because a choice that is not there is the first of its alternatives, which is the simplest.
  */
-final class Choices {
+public final class Choices {
     private final @Nullable SplittableRandom random;
     private final List<Integer> replayed;
     private final List<Integer> made = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Choices {
         this.replayed = replayed;
     }
 
-    static Choices of(long seed) {
+    public static Choices of(long seed) {
         return new Choices(new SplittableRandom(seed), List.of());
     }
 

@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.util.List;
 
 /** The same tables twice: here, and in the reference database; both in memory, for as long as this is open. */
-final class Databases implements AutoCloseable {
+public final class Databases implements AutoCloseable {
     /** For a query over a few rows: longer than this is a hang. */
     private static final int SECONDS_OF_OURS = 30;
 
@@ -56,7 +56,7 @@ final class Databases implements AutoCloseable {
         return filled(tables, "&dialect=" + dialect);
     }
 
-    static void execute(Connection connection, List<String> statements) throws SQLException {
+    public static void execute(Connection connection, List<String> statements) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             for (String text : statements) {
                 statement.execute(text);

@@ -5,7 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /** H2, in memory: numbers of both databases have 38 digits and a floating point. */
-final class H2 implements Reference {
+public final class H2 implements Reference {
     /** Now and then H2 joins everything with everything, which proves nothing. */
     private static final int MILLISECONDS = 2_000;
 

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Queries over tables, from choices: the same choices make the same query. */
-final class RandomQuery {
+public final class RandomQuery {
     /** A common table. */
     record CommonTable(String name, List<Kind> kinds) {}
 
@@ -25,7 +25,7 @@ final class RandomQuery {
     private boolean crossed;
     private boolean hinted;
 
-    RandomQuery(Choices choices, List<RandomTable> tables, Reference reference) {
+    public RandomQuery(Choices choices, List<RandomTable> tables, Reference reference) {
         this.choices = choices;
         this.tables = tables;
         this.names = new Names(choices);
@@ -76,7 +76,7 @@ final class RandomQuery {
         return kinds;
     }
 
-    RandomStatement statement() {
+    public RandomStatement statement() {
         if (reference.isWhole() && choices.percent(25)) {
             RandomTable table = choices.oneOf(tables);
             String write = new RandomWrite(choices, this, expressions, predicates, table).text();

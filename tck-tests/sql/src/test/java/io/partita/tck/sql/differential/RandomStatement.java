@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param rounded whether it divides, so that only the first digits of numbers are to be the same
  * @param written the table that it writes to, or null if it is a query
  */
-record RandomStatement(
+public record RandomStatement(
         String text,
         boolean ordered,
         boolean rounded,
@@ -46,7 +46,7 @@ record RandomStatement(
     }
 
     /** As it is asked here. */
-    String ours() {
+    public String ours() {
         return HINTS.matcher(forced()).replaceAll("");
     }
 

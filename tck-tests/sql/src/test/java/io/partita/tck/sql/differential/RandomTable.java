@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param indexed the key of the global index, empty if there is none
  * @param rows literals by column, {@code NULL} where there is nothing
  */
-record RandomTable(int number, List<Atom> columns, List<String> key, List<String> indexed, List<List<String>> rows) {
+public record RandomTable(
+        int number, List<Atom> columns, List<String> key, List<String> indexed, List<List<String>> rows) {
 
     /** The column of whole numbers, which only some references have. */
     private static final String WHOLE = "i";
@@ -31,7 +32,7 @@ record RandomTable(int number, List<Atom> columns, List<String> key, List<String
             new Atom("d", Kind.DATE),
             new Atom("t", Kind.TIMESTAMP));
 
-    static RandomTable of(int number, Choices choices, Reference reference) {
+    public static RandomTable of(int number, Choices choices, Reference reference) {
         List<Kind> kinds = reference.kinds();
         boolean hasTimes = kinds.contains(Kind.TIMESTAMP);
         boolean textKey = choices.percent(30);
@@ -55,7 +56,7 @@ record RandomTable(int number, List<Atom> columns, List<String> key, List<String
         return table;
     }
 
-    String name() {
+    public String name() {
         return Names.at(number);
     }
 
@@ -120,7 +121,7 @@ record RandomTable(int number, List<Atom> columns, List<String> key, List<String
     }
 
     /** The definition here. */
-    String ours() {
+    public String ours() {
         List<String> elements = new ArrayList<>();
         for (Atom column : columns) {
             elements.add(column.text() + " " + type(column, column.kind().name())
@@ -161,7 +162,7 @@ record RandomTable(int number, List<Atom> columns, List<String> key, List<String
      * The statements that put the rows here: what is not there is left out, or NULL where no index forbids that and the
      * row's number is odd, because both must mean the same.
      */
-    List<String> inserts() {
+    public List<String> inserts() {
         List<String> inserts = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             List<String> names = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** A database that says what is right. */
-interface Reference {
+public interface Reference {
     /** A connection with no tables, whose tables are gone when it is closed. */
     Connection connect() throws SQLException;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.tck.fixtures.PostgreSqlServer;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

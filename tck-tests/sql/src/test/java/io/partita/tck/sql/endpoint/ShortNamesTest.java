@@ -2,7 +2,7 @@ package io.partita.tck.sql.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.partita.tck.sql.entity;
 
-import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -18,7 +18,7 @@ import io.partita.engine.server.protocol.Authentication;
 import io.partita.planner.catalog.constraint.PendingChange;
 import io.partita.planner.catalog.constraint.RestoredRules;
 import io.partita.planner.catalog.constraint.TableRules;
-import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
-import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
-import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;

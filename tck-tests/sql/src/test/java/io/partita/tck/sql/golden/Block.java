@@ -15,7 +15,7 @@ import java.util.Map;
  * @param text the lines up to the first section
  * @param sections the lines of each section by its name, in the order of the file
  */
-record Block(
+public record Block(
         List<String> comment,
         String kind,
         String title,
@@ -38,12 +38,12 @@ record Block(
         return sections.containsKey(section);
     }
 
-    List<String> section(String name) {
+    public List<String> section(String name) {
         return sections.getOrDefault(name, List.of());
     }
 
     /** The same block with other sections. */
-    Block with(Map<String, List<String>> newSections) {
+    public Block with(Map<String, List<String>> newSections) {
         return new Block(comment, kind, title, line, text, newSections);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.tck.cluster.LocalNodes;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

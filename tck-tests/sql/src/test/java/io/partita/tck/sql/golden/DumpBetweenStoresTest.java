@@ -3,6 +3,9 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
+import io.partita.tck.sql.golden.home.AmazonHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.Home;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

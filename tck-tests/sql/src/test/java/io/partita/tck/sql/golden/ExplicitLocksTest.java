@@ -2,6 +2,8 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

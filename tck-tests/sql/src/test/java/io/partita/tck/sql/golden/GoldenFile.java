@@ -3,6 +3,8 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.tck.sql.golden.home.EngineDefaults;
+import io.partita.tck.sql.golden.home.Home;
 import io.partita.tck.sql.store.Answer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

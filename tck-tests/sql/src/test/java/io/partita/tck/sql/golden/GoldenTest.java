@@ -3,6 +3,13 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.fixtures.Level;
+import io.partita.tck.sql.golden.home.AmazonHome;
+import io.partita.tck.sql.golden.home.CacheHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.DynaliteHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

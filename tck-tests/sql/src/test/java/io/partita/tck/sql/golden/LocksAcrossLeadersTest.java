@@ -2,6 +2,8 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.Home;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,5 +1,8 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

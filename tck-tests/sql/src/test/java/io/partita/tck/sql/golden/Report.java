@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What a statement answered, in the sections of a golden file. */
-final class Report {
+public final class Report {
     static final String OPTIONS = "options";
     static final String PARAMETERS = "parameters";
     static final String PLAN = "plan";
@@ -22,7 +22,7 @@ final class Report {
     static final String COUNT = "count";
     static final String ERROR = "error";
     static final String WARNING = "warning";
-    static final String CONSUMED = "consumed";
+    public static final String CONSUMED = "consumed";
 
     private Report() {}
 

@@ -1,5 +1,7 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import io.partita.tck.sql.store.Answer;
 import io.partita.tck.sql.store.Database;
 import java.sql.Connection;

@@ -1,5 +1,7 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
 import io.partita.tck.sql.store.Answer;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.tck.sql.golden.home.Home;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

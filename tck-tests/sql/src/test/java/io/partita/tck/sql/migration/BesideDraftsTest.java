@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.MemoryHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,7 +1,7 @@
 package io.partita.tck.sql.migration;
 
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import org.junit.jupiter.api.Tag;
 
 /** The same in the sessions of a server. */

@@ -4,8 +4,8 @@ import static io.partita.tck.sql.migration.BesideDraftsTest.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.MemoryHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.MemoryHome;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

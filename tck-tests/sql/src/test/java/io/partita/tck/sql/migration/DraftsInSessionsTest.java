@@ -14,7 +14,7 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.values.session.Execution;
 import io.partita.tck.fixtures.Eventually;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

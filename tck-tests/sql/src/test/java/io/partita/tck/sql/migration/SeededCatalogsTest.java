@@ -10,7 +10,7 @@ import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

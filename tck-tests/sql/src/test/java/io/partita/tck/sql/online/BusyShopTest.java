@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.ClusterHome;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.partita.tck.sql.online;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.sql.estimates.Client;
-import io.partita.tck.sql.golden.ClusterHome;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

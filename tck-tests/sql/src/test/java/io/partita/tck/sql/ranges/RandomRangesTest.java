@@ -11,7 +11,7 @@ import io.partita.tck.cluster.LocalNodes;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
-import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.home.ClusterHome;
 import io.partita.tck.sql.ranges.RandomRanges.Step;
 import java.io.IOException;
 import java.nio.file.Path;

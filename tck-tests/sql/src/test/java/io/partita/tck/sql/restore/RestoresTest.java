@@ -3,8 +3,8 @@ package io.partita.tck.sql.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
-import io.partita.tck.sql.golden.Home;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.Home;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.sql.Connection;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.partita.tck.sql.vector;
 
-import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.golden.home.ServerHome;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 

@@ -1,4 +1,4 @@
-package io.partita.faults.world;
+package io.partita.faults.world.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.partitions.routing.ItemState;
 import io.partita.engine.regions.message.RegionRequest;
+import io.partita.faults.world.SimulationTest;
 import io.partita.tck.fixtures.Seeds;
 import java.util.Set;
 import java.util.TreeSet;

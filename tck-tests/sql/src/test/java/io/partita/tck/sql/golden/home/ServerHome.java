@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;

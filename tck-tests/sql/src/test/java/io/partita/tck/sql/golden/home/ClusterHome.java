@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.cluster.node.NodeOptions;
@@ -94,7 +94,7 @@ public final class ClusterHome implements Home {
     }
 
     /** Takes all leadership from a node, and then lets it lead again. */
-    void deposeLeaders(int node) {
+    public void deposeLeaders(int node) {
         try (ClusterConsole console =
                 ClusterConsole.of(Objects.requireNonNull(cluster).addresses(), options.messaging(), System::nanoTime)) {
             console.drain(LocalNodes.name(node), true);

@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import java.util.Map;
 

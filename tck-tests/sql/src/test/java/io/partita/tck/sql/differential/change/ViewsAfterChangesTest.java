@@ -1,9 +1,15 @@
-package io.partita.tck.sql.differential;
+package io.partita.tck.sql.differential.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Seeds;
+import io.partita.tck.sql.differential.Choices;
+import io.partita.tck.sql.differential.Databases;
+import io.partita.tck.sql.differential.H2;
+import io.partita.tck.sql.differential.RandomQuery;
+import io.partita.tck.sql.differential.RandomTable;
+import io.partita.tck.sql.differential.Reference;
 import io.partita.tck.sql.reference.Rows;
 import java.sql.Connection;
 import java.sql.DriverManager;

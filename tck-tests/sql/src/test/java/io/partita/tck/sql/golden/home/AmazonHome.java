@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** An imitation of Amazon DynamoDB. Its reads do not lag, because the files expect to read their writes. */
-final class AmazonHome implements Home {
+public final class AmazonHome implements Home {
     private @Nullable AmazonImitation amazon;
 
     @Override

@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
@@ -15,7 +15,7 @@ public final class MemoryHome implements Home {
         this(Map.of());
     }
 
-    MemoryHome(Map<String, String> properties) {
+    public MemoryHome(Map<String, String> properties) {
         this.properties = properties;
     }
 

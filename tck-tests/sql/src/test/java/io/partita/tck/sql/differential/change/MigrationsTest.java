@@ -1,4 +1,4 @@
-package io.partita.tck.sql.differential;
+package io.partita.tck.sql.differential.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
+import io.partita.tck.sql.golden.Block;
+import io.partita.tck.sql.golden.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +12,14 @@ import java.util.regex.Pattern;
  * What the golden files show that only Partita's engine has: constraints that hold for every writer, and twice the
  * units for every strong read.
  */
-final class EngineDefaults {
+public final class EngineDefaults {
     private static final Pattern READ_UNITS = Pattern.compile("read ([0-9.]+)");
     private static final String CONSTRAINTS = "constraints = ''always''";
 
     private EngineDefaults() {}
 
     /** Returns what another store is to answer where the engine has given the recorded answer. */
-    static Block removedFrom(Block recorded, Block answered) {
+    public static Block removedFrom(Block recorded, Block answered) {
         Map<String, List<String>> sections = new LinkedHashMap<>(recorded.sections());
         sections.replaceAll((name, lines) -> {
             List<String> answer = answered.section(name);

@@ -1,4 +1,4 @@
-package io.partita.faults.world;
+package io.partita.faults.world.region;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -19,6 +19,15 @@ import io.partita.faults.defect.Defect;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import io.partita.faults.schedule.Trace;
+import io.partita.faults.world.Agreement;
+import io.partita.faults.world.Asking;
+import io.partita.faults.world.Faults;
+import io.partita.faults.world.Focus;
+import io.partita.faults.world.ItemKey;
+import io.partita.faults.world.MapMaker;
+import io.partita.faults.world.Schema;
+import io.partita.faults.world.Site;
+import io.partita.faults.world.WorldCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.partita.faults.world;
+package io.partita.faults.world.region;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -8,6 +8,9 @@ import io.partita.engine.regions.message.Peers;
 import io.partita.engine.regions.message.RegionMessages;
 import io.partita.engine.regions.message.RegionRequest;
 import io.partita.faults.schedule.Scheduler;
+import io.partita.faults.world.Asking;
+import io.partita.faults.world.Site;
+import io.partita.faults.world.WorldCluster;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.engine.remote.dynalite.Dynalite;
 import org.jspecify.annotations.Nullable;
 
 /** A process of another implementation of the protocol, which asks for keys and takes any. */
-final class DynaliteHome implements Home {
+public final class DynaliteHome implements Home {
     private @Nullable Dynalite dynalite;
 
     @Override

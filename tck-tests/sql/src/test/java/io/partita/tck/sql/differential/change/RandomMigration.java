@@ -1,4 +1,4 @@
-package io.partita.tck.sql.differential;
+package io.partita.tck.sql.differential.change;
 
 import java.util.List;
 import java.util.Random;

@@ -1,4 +1,4 @@
-package io.partita.tck.sql.golden;
+package io.partita.tck.sql.golden.home;
 
 import io.partita.engine.accelerator.Accelerator;
 import io.partita.engine.api.ItemStore;
@@ -17,7 +17,7 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** A cache node in this process, in front of a server. */
-final class CacheHome implements Home {
+public final class CacheHome implements Home {
     private final ServerHome upstream = new ServerHome();
     private @Nullable StoreLease lease;
     private @Nullable ItemStore store;
