@@ -3,8 +3,10 @@ package io.partita.planner.binder.expression;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.catalog.table.TableTraits;
+import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.DeclaredType;
@@ -12,6 +14,7 @@ import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import io.partita.planner.values.type.ValueOrigin;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells how the column that a scalar reads stores its texts, bytes and times. */
@@ -28,30 +31,40 @@ final class ColumnSpelling {
         this.scope = scope;
     }
 
-    /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
+    /** How the values of a scalar spell their text, or null if they keep any spelling or are a constant's. */
     @Nullable
     TypedText typedText(Scalar scalar) {
         TypedText declared = typedText(declaredType(scalar));
-        return declared == null && passesOnChar(scalar) ? TypedText.CHAR : declared;
+        return declared != null || scalar.isConstant() || types.origin(scalar) == ValueOrigin.CHAR_CAST
+                ? declared
+                : ofForm(scalar);
     }
 
-    /** The values of a CHAR column stay such values in a subquery, a union or a choice. */
-    private boolean passesOnChar(Scalar scalar) {
-        return !scalar.isConstant()
-                && isChar(types.forms().of(scalar))
-                && types.origin(scalar) != ValueOrigin.CHAR_CAST
-                && types.areOfSqlTables(List.of(scalar));
+    /** The spelling that a compared value gets from another. A column takes none from a constant, so that its index still serves. */
+    @Nullable
+    TypedText beside(Scalar value, Scalar other) {
+        if (value.isConstant() && types.origin(other) == ValueOrigin.CHAR_CAST) {
+            return TypedText.CHAR;
+        }
+        return value.isConstant() && other.isConstant() ? ofForm(other) : typedText(other);
     }
 
-    private static boolean isChar(ValueForm form) {
-        return form.type() == SqlType.STRING && form.element() == null && form.size() > 0;
+    /** The values of a column keep their spelling in a subquery, a union, a choice or an array. */
+    private @Nullable TypedText ofForm(Scalar scalar) {
+        ValueForm form = types.forms().of(Coercion.ELEMENTS.strip(scalar));
+        return ofForm(Spread.isSpread(scalar) ? form.ofElement() : form, () -> types.areOfSqlTables(List.of(scalar)));
+    }
+
+    /** A CHAR of a document table has a form for its padding, but keeps the blanks that were written. */
+    private static @Nullable TypedText ofForm(ValueForm form, BooleanSupplier isOfSqlTables) {
+        TypedText text = TypedText.of(form);
+        return text == TypedText.CHAR && !isOfSqlTables.getAsBoolean() ? null : text;
     }
 
     @Nullable
     TypedText typedText(ColumnDescription column) {
-        return isChar(column.form()) && column.isOfSqlTables()
-                ? TypedText.CHAR
-                : typedText(declaredType(column.table(), column.attribute()));
+        TypedText ofForm = ofForm(column.form(), column::isOfSqlTables);
+        return ofForm == null ? typedText(declaredType(column.table(), column.attribute())) : ofForm;
     }
 
     static @Nullable TypedText typedText(@Nullable String declared) {

@@ -4,10 +4,10 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.planner.binder.context.Binding;
 import io.partita.planner.values.aggregate.TimeExtreme;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryException;
-import io.partita.planner.values.expression.CodedText;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.Scalar;
@@ -15,7 +15,6 @@ import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.StoredTimeText;
 import io.partita.planner.values.expression.TextReadings;
-import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.implicit.JsonCoercion;
@@ -30,7 +29,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -159,17 +157,9 @@ public final class CommonType {
         Iterator<Scalar> chosen =
                 documents.expressions().matched().chosen(ofResults, results).iterator();
         places.forEach(place -> matched.set(place, chosen.next()));
-        if (areUuids(results)) {
-            DialectBinder dialect = documents.expressions().dialect();
-            places.stream()
-                    .filter(place ->
-                            operands.get(place) instanceof Scalar.Argument || quotedText(operands.get(place)) != null)
-                    .forEach(place -> matched.set(place, dialect.spelt(TypedText.UUID, matched.get(place))));
-        }
-        if (!places.isEmpty() && CodedText.of(types.forms().of(new Scalar.Call(function, operands))) != null) {
-            UnaryOperator<Scalar> spelling = types.texts().spelling(results);
-            places.forEach(place -> matched.set(place, spelling.apply(matched.get(place))));
-        }
+        ValueForm form = types.forms().of(new Scalar.Call(function, operands));
+        Binding binding = documents.expressions().binding();
+        places.forEach(place -> matched.set(place, types.texts().inForm(form, matched.get(place), binding)));
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         return choice(
@@ -177,15 +167,6 @@ public final class CommonType {
                 isExtreme ? documents.expressions().stored().amongNumbers(matched) : matched,
                 places,
                 isExtreme);
-    }
-
-    /** Whether the literals and parameters among some values stand for UUIDs. */
-    private boolean areUuids(List<Scalar> values) {
-        List<Scalar> typed = values.stream().filter(value -> !isOpen(value)).toList();
-        return !typed.isEmpty()
-                && typed.size() < values.size()
-                && typed.stream().allMatch(value -> types.forms().of(value).equals(ValueForm.UUID))
-                && documents.expressions().dialect().checksUuid(typed.get(0));
     }
 
     private Scalar choice(ScalarFunction function, List<Scalar> operands, List<Integer> places, boolean isExtreme) {

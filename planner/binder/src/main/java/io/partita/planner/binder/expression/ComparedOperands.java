@@ -13,7 +13,6 @@ import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.FoldedCase;
 import io.partita.planner.values.expression.Scalar;
-import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.expression.UntypedText;
@@ -118,9 +117,7 @@ public final class ComparedOperands {
                 continue;
             }
             TypedText own = expressions.spelling().typedText(operand);
-            TypedText other = operand.isConstant() && column.form().equals(ValueForm.UUID)
-                    ? TypedText.UUID
-                    : expressions.spelling().typedText(column);
+            TypedText other = expressions.spelling().typedText(column);
             boolean hasBlanks = expressions.binding().has(Meaning.POSTGRESQL_TEXT)
                     && (own == TypedText.CHAR
                             ? "TEXT".equals(expressions.spelling().declaredType(column.table(), column.attribute()))
@@ -280,14 +277,9 @@ public final class ComparedOperands {
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
     private Scalar spelt(Scalar value, Side side, Side other) {
-        boolean isBesideCast = value.isConstant() && types.origin(other.scalar()) == ValueOrigin.CHAR_CAST;
-        TypedText text = isBesideCast ? TypedText.CHAR : expressions.spelling().typedText(other.scalar());
+        TypedText text = expressions.spelling().beside(value, other.scalar());
         if (text == TypedText.CHAR && isText(side) && expressions.binding().has(Meaning.POSTGRESQL_TEXT)) {
             return expressions.dialect().besideChar(value);
-        } else if (text == null && value.isConstant() && isComputedUuid(other.scalar())) {
-            return expressions.binding().has(Meaning.COMPUTED_UUIDS)
-                    ? expressions.dialect().spelt(TypedText.UUID, side.written(), value)
-                    : expressions.dialect().spelt(TypedText.UUID, value);
         }
         return text == null
                         || text == expressions.spelling().typedText(side.scalar())
@@ -310,12 +302,6 @@ public final class ComparedOperands {
                 ? side.scalar() instanceof Scalar.Call
                         && types.forms().of(side.scalar()).equals(ValueForm.NONE)
                 : declared.equals("TEXT");
-    }
-
-    private boolean isComputedUuid(Scalar value) {
-        ValueForm form = types.forms().of(Coercion.ELEMENTS.strip(value));
-        return (Spread.isSpread(value) ? form.ofElement() : form).equals(ValueForm.UUID)
-                && types.areOfSqlTables(List.of(value));
     }
 
     private Side side(Expression written, Scalar scalar) {

@@ -124,14 +124,14 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         if (type == TypedText.UUID
                 && written instanceof Expression.StringLiteral
                 && binding.has(Meaning.STRICT_TYPES)) {
-            // Statements that share the plan have other literals, so the execution checks them too.
+            // The first call refuses this literal. Statements that share the plan have others, which the execution
+            // checks.
             Scalar checked = uuid(written, value);
-            return new Scalar.Call(
+            return spelt(
                     type,
-                    List.of(
-                            value instanceof Scalar.Argument
-                                    ? new Scalar.Call(DialectFunction.CHECKED_UUID, List.of(value))
-                                    : checked));
+                    value instanceof Scalar.Constant
+                            ? checked
+                            : new Scalar.Call(DialectFunction.CHECKED_UUID, List.of(value)));
         }
         return spelt(type, value);
     }

@@ -214,7 +214,8 @@ public final class ScalarTypes {
                 || call.function() instanceof TypedInput
                 || call.function() instanceof CodedText
                 || call.function() instanceof DialectOperand
-                || call.function() == TypedText.CHAR) {
+                || call.function() == TypedText.CHAR
+                || call.function() == TypedText.UUID) {
             return of(call.operands().get(0));
         } else if (call.function() instanceof LibraryFunction library) {
             return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.binder.context.Binding;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.CodedText;
@@ -13,7 +14,11 @@ import io.partita.planner.values.expression.FoldedCase;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.expression.Truth;
+import io.partita.planner.values.expression.TypedText;
+import io.partita.planner.values.implicit.DialectFunction;
 import io.partita.planner.values.implicit.IdleCast;
+import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import java.util.Comparator;
@@ -89,8 +94,28 @@ public record TextOrders(ScalarTypes types) {
     UnaryOperator<Scalar> spelling(List<Scalar> among) {
         Optional<CodedText> common = codedAmong(among);
         return value -> common.filter(type -> !codedAmong(List.of(value)).equals(common))
-                .map(type -> type.of(types.of(value).isTemporal() ? Conversions.castOf(value, SqlType.STRING) : value))
+                .map(type -> spelt(type, value))
                 .orElse(value);
+    }
+
+    private Scalar spelt(ScalarFunction spelling, Scalar value) {
+        return new Scalar.Call(
+                spelling, List.of(types.of(value).isTemporal() ? Conversions.castOf(value, SqlType.STRING) : value));
+    }
+
+    /** Gives one of the results of a choice the spelling that the form of the choice promises. */
+    Scalar inForm(ValueForm form, Scalar value, Binding binding) {
+        ScalarFunction spelling = spellingOf(form, binding);
+        boolean isNull = value instanceof Scalar.Constant constant && !Truth.isKnown(constant.value());
+        return spelling == null || isNull || types.forms().of(value).equals(form) ? value : spelt(spelling, value);
+    }
+
+    /** The function that gives a text the one spelling of a form; null if the form has none. Strict types refuse other text. */
+    public static @Nullable ScalarFunction spellingOf(ValueForm form, Binding binding) {
+        if (TypedText.of(form) == TypedText.UUID) {
+            return binding.has(Meaning.STRICT_TYPES) ? DialectFunction.CHECKED_UUID : TypedText.UUID;
+        }
+        return CodedText.of(form);
     }
 
     /**

@@ -10,16 +10,16 @@ import io.partita.planner.binder.expression.DialectBinder;
 import io.partita.planner.binder.expression.ExpressionBinder;
 import io.partita.planner.binder.expression.MatchedTypes;
 import io.partita.planner.binder.expression.StrictTypes;
+import io.partita.planner.binder.expression.TextOrders;
 import io.partita.planner.binder.expression.TimeComparison;
 import io.partita.planner.binder.expression.TypedNumbers;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
-import io.partita.planner.values.expression.CodedText;
 import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.expression.ScalarFunctions;
-import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
@@ -139,12 +139,9 @@ final class CommonColumn {
         if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
             return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);
         }
-        if (branch.literal() instanceof StringValue text && common.form().equals(ValueForm.UUID)) {
-            return new Scalar.Constant(TypedText.UUID.read(text.value()));
-        }
-        CodedText coded = CodedText.of(common.form());
-        if (coded != null && !branch.column().form().equals(common.form())) {
-            return coded.of(value);
+        ScalarFunction spelling = TextOrders.spellingOf(common.form(), binding);
+        if (spelling != null && !branch.column().form().equals(common.form())) {
+            return new Scalar.Call(spelling, List.of(value));
         }
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
             return binding.has(Meaning.TYPED_NUMBERS)

@@ -171,11 +171,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
                 : column(attribute).map(Column::declaredType).orElse(null);
     }
 
-    /** The form of the values of a column. */
+    /** The form of the values of a column. A document table keeps any text, whatever kind it declares. */
     public ValueForm form(String attribute) {
         return column(attribute)
                 .map(Column::form)
-                .filter(form -> !form.isKindOfText() || form.equals(ValueForm.UUID) || isSqlTable())
+                .filter(form -> !form.isKindOfText() || isSqlTable())
                 .orElse(ValueForm.NONE);
     }
 

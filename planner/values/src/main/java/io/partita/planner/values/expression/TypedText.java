@@ -7,6 +7,8 @@ import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.type.DeclaredType;
+import io.partita.planner.values.type.SqlType;
+import io.partita.planner.values.type.ValueForm;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -43,6 +45,14 @@ public enum TypedText implements ScalarFunction {
             case "CHAR", "CHARACTER", "BPCHAR" -> CHAR;
             default -> null;
         };
+    }
+
+    /** The one for the form of a computed value, or null. */
+    public static @Nullable TypedText of(ValueForm form) {
+        if (form.equals(ValueForm.UUID)) {
+            return UUID;
+        }
+        return form.type() == SqlType.STRING && form.element() == null && form.size() > 0 ? CHAR : null;
     }
 
     /**

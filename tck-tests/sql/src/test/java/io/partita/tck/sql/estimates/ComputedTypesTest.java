@@ -51,6 +51,7 @@ class ComputedTypesTest {
             SELECT u FROM t WHERE id = 1 UNION SELECT 'A000000000004000800000000000000B' | a0000000-0000-4000-8000-00000000000b
             SELECT u FROM t INTERSECT SELECT 'A0000000-0000-4000-8000-00000000000B' | a0000000-0000-4000-8000-00000000000b
             SELECT count(*) FROM (SELECT 'A0000000-0000-4000-8000-00000000000B' EXCEPT SELECT u FROM t) q | 0
+            SELECT 'A000000000004000800000000000000B' = CAST('a0000000-0000-4000-8000-00000000000b' AS UUID) AS same WHERE 'A000000000004000800000000000000B' IN (SELECT CAST('a000000000004000800000000000000b' AS UUID)) | t
             SELECT generate_series(5, 6), count(*) FROM t | 5, 6
             SELECT generate_series(1, 3), generate_series(1, count(*)) FROM t | 1, 2, 3
             SELECT generate_series(1, count(*)) FROM t GROUP BY n | 1, 2
@@ -61,6 +62,52 @@ class ComputedTypesTest {
     void literalsTimesAndSeries(String query, String rows) throws SQLException {
         try (Client client = client()) {
             assertThat(String.join(", ", client.run(query))).isEqualTo(rows);
+        }
+    }
+
+    /** The two statements differ only in a literal, so they share their plan. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "COALESCE(u, 'a0000000-0000-4000-8000-00000000000c') = 'LITERAL'",
+                "'LITERAL' = GREATEST(u, 'a0000000-0000-4000-8000-00000000000a')",
+                "COALESCE(u, 'a0000000-0000-4000-8000-00000000000c') IN ('LITERAL', NULL)",
+                "CASE WHEN id = 1 THEN u ELSE gen_random_uuid() END = 'LITERAL'",
+                "CAST(CAST(u AS TEXT) AS UUID) = 'LITERAL'"
+            })
+    void aSharedPlanKeepsNoUuidOfAnEarlierStatement(String condition) throws SQLException {
+        String query = "SELECT count(*) FROM t WHERE " + condition;
+        try (Client client = client()) {
+            assertThat(client.run(query.replace("LITERAL", "A0000000-0000-4000-8000-00000000000B")))
+                    .containsExactly("1");
+            assertThat(client.run(query.replace("LITERAL", "A0000000-0000-4000-8000-00000000000F")))
+                    .containsExactly("0");
+            assertThatThrownBy(() -> client.run(query.replace("LITERAL", "none")))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            failure -> assertThat(failure.getSQLState()).isEqualTo("22P02"));
+        }
+    }
+
+    /** PostgreSQL has no document tables, and compares no UUID with a text column. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            sql        | s WHERE u = x
+            sql        | s WHERE COALESCE(NULL, u) = x
+            sql        | s WHERE x IN (SELECT MAX(u) FROM s)
+            sql        | s WHERE x = ANY(ARRAY[u])
+            sql        | s WHERE 'a ' = ANY(ARRAY[c])
+            sql        | d WHERE 'A0000000-0000-4000-8000-00000000000B' IN (SELECT u FROM d)
+            postgresql | d WHERE COALESCE(NULL, u) = 'A0000000-0000-4000-8000-00000000000B'
+            postgresql | d WHERE CAST(u AS UUID) = 'A000000000004000800000000000000B'
+            """)
+    void aComputedValueIsComparedAsItsColumnIs(String dialect, String source) throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:?dialect=" + dialect).script("""
+                CREATE TABLE s (id INT PRIMARY KEY, u UUID, x TEXT, c CHAR(3))
+                INSERT INTO s VALUES (1, 'a0000000-0000-4000-8000-00000000000b', 'A0000000-0000-4000-8000-00000000000B', 'a')
+                CREATE TABLE d (id INT PARTITION KEY, u UUID)
+                INSERT INTO d (id, u) VALUES (1, 'A0000000-0000-4000-8000-00000000000B')""")) {
+            assertThat(client.run("SELECT count(*) FROM " + source)).containsExactly("1");
         }
     }
 
