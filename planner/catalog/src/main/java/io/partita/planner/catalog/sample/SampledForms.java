@@ -1,7 +1,9 @@
 package io.partita.planner.catalog.sample;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.values.expression.TimeKeys;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.type.ValueJson;
@@ -34,6 +36,7 @@ public final class SampledForms {
 
     private final Map<String, AttributeValue> examples = new TreeMap<>();
     private final Set<String> withJson = new HashSet<>();
+    private final Set<String> withOffsets = new HashSet<>();
 
     public SampledForms(List<Item> items) {
         Map<String, Integer> values = new HashMap<>();
@@ -47,6 +50,11 @@ public final class SampledForms {
                         && PADDED.matcher(time.value()).find()) {
                     padded.add(Map.entry(name, form));
                 }
+            }
+            if (value instanceof AttributeValue.StringValue time
+                    && TimeKeys.hasSeconds(time.value())
+                    && ForeignTimes.hasOffset(time.value())) {
+                withOffsets.add(name);
             }
         }));
         forms.forEach((name, seen) -> {
@@ -88,6 +96,11 @@ public final class SampledForms {
         return example instanceof AttributeValue.StringValue time && !padded.contains(Map.entry(attribute, example))
                 ? AttributeValue.of(time.value().replaceFirst("(\\.0*)0", "$11"))
                 : example;
+    }
+
+    /** The attributes of which a value is a timestamp with another offset than that of UTC. */
+    public Set<String> withOffsets() {
+        return Collections.unmodifiableSet(withOffsets);
     }
 
     /** Whether any value of an attribute is JSON text. */

@@ -25,6 +25,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -106,6 +107,9 @@ public final class TableSamples {
         /** Whether a plan has taken columns or types from the members. */
         volatile boolean hasPlannedMembers;
 
+        /** The attributes with offsets by which a plan has chosen its path; null if no plan has asked. */
+        volatile @Nullable Set<String> plannedOffsets;
+
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
 
@@ -131,6 +135,7 @@ public final class TableSamples {
             return (known == null || known.types().isEmpty())
                     && !isOfStatement
                     && !hasPlannedMembers
+                    && plannedOffsets == null
                     && !wantsShapes
                     && items == null;
         }
@@ -237,6 +242,13 @@ public final class TableSamples {
         Slot slot = slot(table);
         recentTypes(table, false);
         return slot.forms;
+    }
+
+    /** As {@link SampledForms#withOffsets}, for a plan that is to be made again when they change. */
+    Set<String> plannedOffsets(SqlTable table) {
+        Set<String> names = forms(table).withOffsets();
+        slot(table).plannedOffsets = names;
+        return names;
     }
 
     /** The names within the maps of the present sample. It reads nothing. */
@@ -485,8 +497,11 @@ public final class TableSamples {
         }
         MemberNames former = slot.members;
         slot.members = MemberNames.of(items);
-        if (slot.hasPlannedMembers && !former.isLike(slot.members)) {
+        Set<String> offsets = slot.plannedOffsets;
+        if ((slot.hasPlannedMembers && !former.isLike(slot.members))
+                || (offsets != null && !offsets.equals(slot.forms.withOffsets()))) {
             slot.hasPlannedMembers = false;
+            slot.plannedOffsets = null;
             onChange.run();
         }
 

@@ -306,7 +306,11 @@ public final class AccessPathChooser {
                                 .noneMatch(name -> isDistrusted(target, name)))
                         .toList()
                 : weighing.keyConjuncts();
-        return ComputedTimes.with(usable, target, request.rules().isInUtc(), estimator);
+        return ComputedTimes.with(
+                EqualTimes.asRanges(usable, target.key(), request.rules().offsets()),
+                target,
+                request.rules().isInUtc(),
+                estimator);
     }
 
     private boolean isDistrusted(AccessTarget target, String attribute) {

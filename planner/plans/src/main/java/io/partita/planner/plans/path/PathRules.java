@@ -1,6 +1,7 @@
 package io.partita.planner.plans.path;
 
 import io.partita.planner.catalog.entity.EntityRules;
+import io.partita.planner.catalog.sample.SampledOffsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isInUtc whether the session computes times as the expressions of indexes do
  * @param withoutRanges the table and the indexes whose first column serves no range
  * @param distrustsTimes whether the text of a timestamp in a key may neither bound nor order a read
+ * @param offsets null if keys are looked up as they are written
  * @param trusted the rules of the view through which the table is read, or null
  */
 public record PathRules(
@@ -30,11 +32,12 @@ public record PathRules(
         boolean isInUtc,
         Set<String> withoutRanges,
         boolean distrustsTimes,
+        @Nullable SampledOffsets offsets,
         @Nullable EntityRules trusted) {
 
     /** No limits. */
     public static final PathRules NONE =
-            new PathRules(false, null, Set.of(), false, false, 0, false, false, Set.of(), false, null);
+            new PathRules(false, null, Set.of(), false, false, 0, false, false, Set.of(), false, null, null);
 
     public PathRules {
         withoutIndexes = Set.copyOf(withoutIndexes);
@@ -52,6 +55,7 @@ public record PathRules(
                 isInUtc,
                 withoutRanges,
                 distrustsTimes,
+                offsets,
                 rules);
     }
 }

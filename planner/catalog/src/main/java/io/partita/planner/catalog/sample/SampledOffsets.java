@@ -1,0 +1,13 @@
+package io.partita.planner.catalog.sample;
+
+import io.partita.planner.catalog.table.OffsetTimes;
+import io.partita.planner.catalog.table.SqlTable;
+
+/** Finds times with offsets in the keys of a table whose store does not note them. It takes a sample only when it is asked. */
+public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnEngine) {
+    /** Whether an item has such a time in a key attribute. A lookup of the usual spellings would miss that item. */
+    public boolean areIn(String attribute) {
+        return OffsetTimes.mayBeIn(table, attribute, isOnEngine)
+                && samples.plannedOffsets(table).contains(attribute);
+    }
+}
