@@ -142,7 +142,7 @@ abstract class EngineCommand extends ServingCommand {
         ArchiveMetrics.register(metrics(), store.archive());
         CapacityMetrics.register(metrics(), store.capacity());
         ReductionMetrics.register(metrics());
-        RegionMetrics.register(metrics(), store);
+        RegionMetrics.register(metrics(), store, System::nanoTime);
         notice.report(this::note);
         return store;
     }
