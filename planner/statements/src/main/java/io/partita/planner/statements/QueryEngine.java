@@ -37,6 +37,7 @@ import io.partita.planner.writes.lock.RowLocks;
 import io.partita.planner.writes.lock.TransactionLocks;
 import io.partita.planner.writes.schema.change.ChangeRecovery;
 import io.partita.planner.writes.schema.change.TableHolds;
+import io.partita.planner.writes.schema.older.JournalRecovery;
 import io.partita.planner.writes.send.OutdatedPlans;
 import io.partita.planner.writes.transaction.Transaction;
 import io.partita.planner.writes.transaction.Transactions;
@@ -250,7 +251,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Holds no table yet. */
     TableHolds holds(Supplier<TransactionLocks> locks) {
-        return new TableHolds(catalog, clock, workers, transactions, locks);
+        return new TableHolds(catalog, clock, workers, transactions, locks, new JournalRecovery());
     }
 
     /** A query layer with the same workers over the store of a draft. It needs no closing. */

@@ -35,6 +35,7 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.older.LedgerRecovery;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.routing.RoutedStore;
@@ -46,8 +47,8 @@ import io.partita.engine.partitions.routing.lookup.PublishedTables;
 import io.partita.engine.partitions.statistics.SampledStore;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
-import io.partita.engine.partitions.transaction.Recovery;
 import io.partita.engine.partitions.transaction.ShareRecovery;
+import io.partita.engine.partitions.transaction.Timekeepers;
 import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
@@ -374,13 +375,15 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void beginRecovery(LongSupplier nanoTime, Upkeep upkeep) {
-        Recovery recovery = new Recovery(sets, view::catalog, nanoTime);
+        Timekeepers timekeepers = new Timekeepers(sets, nanoTime);
+        LedgerRecovery recovery = new LedgerRecovery(sets, view::catalog, nanoTime);
         scheduler.repeat("keeping the ledger", TENDING, () -> {
             List<Replica> led = hosted.ledReplicas();
             if (view.hasPeerLevel()) {
                 upkeep.beginIfNeeded(led);
                 store.beginIfNeeded();
             }
+            timekeepers.step(led);
             recovery.step(led);
         });
         ShareRecovery shares = new ShareRecovery(new Participants(sets, id -> state().isRetired(id)), nanoTime);

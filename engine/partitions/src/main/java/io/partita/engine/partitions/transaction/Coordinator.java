@@ -16,7 +16,6 @@ import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +44,7 @@ public final class Coordinator {
     private final RandomGenerator random;
     private final Supplier<ClusterState> cluster;
 
-    /** Null in a cluster, which leaves the time of tokens to {@link Recovery}. */
+    /** Null in a cluster, which leaves the time of tokens to {@link Timekeepers}. */
     private final @Nullable ForwardClock ownTime;
 
     /** The highest fence that a replica set has barred a transaction with. */
@@ -208,12 +207,16 @@ public final class Coordinator {
 
     /** A single engine takes a command of any size. */
     private boolean fitOneEntry(List<Part> parts) {
-        if (isAlone()) {
-            return true;
-        }
-        Collection<SetWrites> shares = SetWrites.of(parts).values();
-        return shares.size() == 1
-                && shares.iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1;
+        return isAlone()
+                || (parts.size() <= MOST_OF_ONE_ENTRY
+                        && parts.stream()
+                                        .mapToInt(Part::replicaSetId)
+                                        .distinct()
+                                        .count()
+                                == 1
+                        && SetWrites.of(parts).values().stream()
+                                .allMatch(
+                                        share -> share.pieces(MOST_OF_ONE_ENTRY).size() == 1));
     }
 
     /** Writes the items of one replica set with one command, and without locks. */

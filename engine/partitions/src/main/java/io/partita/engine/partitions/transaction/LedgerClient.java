@@ -13,10 +13,10 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.List;
 
 /** Sends single steps of transactions, and asks the ledger in the metadata set. Safe for any number of threads. */
-final class LedgerClient {
+public final class LedgerClient {
     private final ReplicaSets sets;
 
-    LedgerClient(ReplicaSets sets) {
+    public LedgerClient(ReplicaSets sets) {
         this.sets = sets;
     }
 
@@ -25,7 +25,7 @@ final class LedgerClient {
     }
 
     /** Cancels a transaction unless it is committed, which is the answer. */
-    boolean cancel(TransactionId id) {
+    public boolean cancel(TransactionId id) {
         return decided(DecideTransaction.cancel(id));
     }
 
@@ -36,11 +36,11 @@ final class LedgerClient {
         throw new StoreException(ErrorCode.INTERNAL, "The ledger answered something else than a decision");
     }
 
-    Result apply(TransactionCommand command) {
+    public Result apply(TransactionCommand command) {
         return apply(ClusterState.METADATA_SET_ID, command);
     }
 
-    Result apply(int replicaSetId, TransactionCommand command) {
+    public Result apply(int replicaSetId, TransactionCommand command) {
         return propose(replicaSetId, command).get();
     }
 

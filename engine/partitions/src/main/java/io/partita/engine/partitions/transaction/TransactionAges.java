@@ -27,7 +27,7 @@ public final class TransactionAges {
     }
 
     /** The age of a transaction; zero if it was not observed. */
-    synchronized Duration of(TransactionId id) {
+    public synchronized Duration of(TransactionId id) {
         long now = nanoClock.getAsLong();
         return Duration.ofNanos(now - firstSeen.getOrDefault(id, now));
     }

@@ -26,6 +26,7 @@ import io.partita.engine.partitions.command.TransactionCommand.ForgetDecision;
 import io.partita.engine.partitions.command.TransactionCommand.PrepareItems;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.older.LedgerRecovery;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
@@ -135,7 +136,7 @@ final class CoordinatorTest {
     void recoveryFinishesWhatADeadCoordinatorLeftWhateverItsDateWas(int step) {
         logUntil(step, NOW.plus(Duration.ofDays(1)));
         assertDone(step > DECIDE ? 1 : 0);
-        cluster.pass(Recovery.PATIENCE);
+        cluster.pass(LedgerRecovery.PATIENCE);
         assertNothingLeft();
         assertDone(step > DECIDE ? 1 : 0);
         router().transactWrite(request);
@@ -145,7 +146,7 @@ final class CoordinatorTest {
     @Test
     void recoveryLeavesAYoungTransactionAloneWhateverItsDateIs() {
         List<Runnable> rest = logUntil(DECIDE, Instant.EPOCH);
-        cluster.pass(Recovery.PATIENCE.minusSeconds(1));
+        cluster.pass(LedgerRecovery.PATIENCE.minusSeconds(1));
         rest.forEach(Runnable::run);
         assertDone(1);
     }

@@ -16,6 +16,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.older.LedgerRecovery;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
@@ -67,7 +68,8 @@ final class ThreeSets {
 
     private final List<HeldViews> views = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final Recovery recovery;
+    private final LedgerRecovery recovery;
+    private final Timekeepers timekeepers;
     private final ShareRecovery shareRecovery;
 
     ThreeSets() {
@@ -104,7 +106,8 @@ final class ThreeSets {
         table = Objects.requireNonNull(replicas.get(0).catalog().table("table"));
         apply(1, new CatalogCommand.AdoptTable(table));
         apply(2, new CatalogCommand.AdoptTable(table));
-        recovery = new Recovery(sets::get, replicas.get(0)::catalog, nanos::get);
+        timekeepers = new Timekeepers(sets::get, nanos::get);
+        recovery = new LedgerRecovery(sets::get, replicas.get(0)::catalog, nanos::get);
         shareRecovery = new ShareRecovery(participants, nanos::get);
     }
 
@@ -171,6 +174,7 @@ final class ThreeSets {
     /** Lets the nodes do their duties for some time. */
     void pass(Duration time) {
         for (long second = 0; second <= time.toSeconds(); second++) {
+            timekeepers.step(replicas);
             recovery.step(replicas);
             shareRecovery.step(replicas);
             views.forEach(HeldViews::expire);

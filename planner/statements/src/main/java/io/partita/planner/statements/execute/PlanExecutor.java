@@ -57,6 +57,7 @@ import io.partita.planner.writes.schema.DefinitionLocks;
 import io.partita.planner.writes.schema.ShortNames;
 import io.partita.planner.writes.schema.StoredTexts;
 import io.partita.planner.writes.schema.change.TableChanges;
+import io.partita.planner.writes.schema.older.JournalRecovery;
 import io.partita.planner.writes.schema.restore.TableAdoption;
 import io.partita.planner.writes.send.OutdatedPlans;
 import io.partita.planner.writes.send.WriteResult;
@@ -350,7 +351,7 @@ public final class PlanExecutor {
     }
 
     private TableChanges changes(Execution execution) {
-        return new TableChanges(catalog, clock, upkeep(execution), transactions::newLocks);
+        return new TableChanges(catalog, clock, upkeep(execution), transactions::newLocks, new JournalRecovery());
     }
 
     /** The same for one table, which is adopted first if it has just been restored. */

@@ -18,6 +18,7 @@ import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.session.Execution;
 import io.partita.planner.writes.lock.TransactionLocks;
 import io.partita.planner.writes.schema.change.TableChanges;
+import io.partita.planner.writes.schema.older.JournalRecovery;
 import io.partita.planner.writes.schema.view.DependentViews;
 import io.partita.planner.writes.schema.view.ViewSuccession;
 import io.partita.planner.writes.statement.RowSource;
@@ -61,7 +62,7 @@ public final class DefinitionExecutor {
         this.store = context.store();
         this.catalog = catalog;
         this.clock = clock;
-        this.changes = new TableChanges(catalog, clock, context, owners);
+        this.changes = new TableChanges(catalog, clock, context, owners, new JournalRecovery());
         this.lifecycle = new TableLifecycle(context, catalog, changes);
         this.queries = queries;
         this.regions = new OtherRegions(store, catalog, context.execution());

@@ -37,7 +37,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What a change works with, and the requests that all its steps make. */
-record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads, OpenWriters writers) {
+public record ChangeContext(
+        SqlCatalog catalog, InstantSource clock, ReadContext reads, OpenWriters writers, Journals journals) {
     private static final int FIRST_PAGE_ROWS = 64;
     private static final int MOST_PAGE_ROWS = 500;
 
@@ -75,11 +76,11 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
                 && execution().writePace() == null;
     }
 
-    ItemStore store() {
+    public ItemStore store() {
         return reads.store();
     }
 
-    Execution execution() {
+    public Execution execution() {
         return reads.execution();
     }
 
@@ -88,8 +89,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
     }
 
     /** The table as the store has it now, or null. */
-    @Nullable
-    SqlTable describe(String name) {
+    public @Nullable SqlTable describe(String name) {
         try {
             return catalog.of(store().describeTable(name));
         } catch (StoreException failure) {
@@ -101,11 +101,11 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
     }
 
     /** Replaces the name and the schema of a table, unless another client has changed it. */
-    TableDescription alter(SqlTable table, String name, TableSchema schema) {
+    public TableDescription alter(SqlTable table, String name, TableSchema schema) {
         return alter(table, name, schema, null);
     }
 
-    TableDescription alter(SqlTable table, String name, TableSchema schema, @Nullable Conversion conversion) {
+    public TableDescription alter(SqlTable table, String name, TableSchema schema, @Nullable Conversion conversion) {
         try {
             return store().updateTable(new TableUpdate.Alter(
                     table.name(),
@@ -138,7 +138,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
         }
     }
 
-    void dropIfExists(ChangeLease lease, String table) {
+    public void dropIfExists(ChangeLease lease, String table) {
         try {
             lease.around(() -> {
                 store().deleteTable(table);
@@ -155,7 +155,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
         }
     }
 
-    void createIfAbsent(ChangeLease lease, TableDefinition table) {
+    public void createIfAbsent(ChangeLease lease, TableDefinition table) {
         try {
             lease.around(() -> store().createTable(table));
         } catch (StoreException failure) {
@@ -263,7 +263,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
     }
 
     /** Sends writes to one table, and returns the failure of each one whose condition was false. */
-    List<@Nullable StoreException> send(ChangeLease lease, List<WriteRequest> writes) {
+    public List<@Nullable StoreException> send(ChangeLease lease, List<WriteRequest> writes) {
         return send(lease, held -> writes);
     }
 
@@ -286,7 +286,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
     }
 
     /** The same for writes that name the schema version of the held table, which each renewal changes. */
-    List<@Nullable StoreException> send(ChangeLease lease, Function<SqlTable, List<WriteRequest>> writes) {
+    public List<@Nullable StoreException> send(ChangeLease lease, Function<SqlTable, List<WriteRequest>> writes) {
         return lease.around(() -> new BulkWrites(reads).send(writes.apply(lease.table())));
     }
 }

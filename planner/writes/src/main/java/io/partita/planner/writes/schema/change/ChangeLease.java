@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One write of the record commits the change. A client that takes over before it takes the change back, and one that takes over
  * after it finishes the change. The owner therefore knows the outcome from its own {@link #stage}. For one thread.
  */
-final class ChangeLease implements Fence, AutoCloseable {
+public final class ChangeLease implements Fence, AutoCloseable {
     static final Duration ON_PARTITA = Duration.ofSeconds(10);
     private static final Duration ELSEWHERE = Duration.ofMinutes(1);
     private static final int RENEWALS = 4;
@@ -60,11 +60,11 @@ final class ChangeLease implements Fence, AutoCloseable {
     private long exclusiveFrom;
 
     /** @param isStored false where the record cannot hold a change, which then is neither exclusive nor recovered */
-    ChangeLease(ChangeContext context, SqlTable table, boolean isStored) {
+    public ChangeLease(ChangeContext context, SqlTable table, boolean isStored) {
         this(context, table, isStored, context.catalog().randomUuid().toString());
     }
 
-    ChangeLease(ChangeContext context, SqlTable table, boolean isStored, String owner) {
+    public ChangeLease(ChangeContext context, SqlTable table, boolean isStored, String owner) {
         this.context = context;
         this.table = table;
         this.isStored = isStored;
@@ -79,7 +79,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     }
 
     /** Whether this client may take the change of a table over. An embedded database has all its clients in one process. */
-    static boolean hasExpired(SqlTable held, ChangeContext context) {
+    public static boolean hasExpired(SqlTable held, ChangeContext context) {
         PendingChange change = held.rules().change();
         SqlCatalog catalog = context.catalog();
         SqlCatalog ofOwner = LIVING.get(change.owner());
@@ -98,11 +98,11 @@ final class ChangeLease implements Fence, AutoCloseable {
     }
 
     /** The table as the lease has left it. */
-    SqlTable table() {
+    public SqlTable table() {
         return table;
     }
 
-    Steps steps() {
+    public Steps steps() {
         return Objects.requireNonNull(steps, "the lease has not been taken");
     }
 
@@ -127,12 +127,12 @@ final class ChangeLease implements Fence, AutoCloseable {
     }
 
     /** Takes the table, or says what remains to be done to it. */
-    void hold(Steps next) {
+    public void hold(Steps next) {
         hold(next, table.name(), table.definition().schema());
     }
 
     /** The same with another name or schema meanwhile. */
-    void hold(Steps next, String name, TableSchema schema) {
+    public void hold(Steps next, String name, TableSchema schema) {
         reserved = null;
         if (isStored) {
             alter(next, name, schema, false, null);
@@ -203,7 +203,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     }
 
     /** Ends the lease of a table that has been dropped. */
-    void forget() {
+    public void forget() {
         steps = null;
     }
 
@@ -270,7 +270,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     }
 
     /** Notes that writes of other clients may still arrive for so long. The next step waits for that. */
-    void outlast(Duration delay) {
+    public void outlast(Duration delay) {
         long until = context.nanoTime() + delay.toNanos();
         if (until - exclusiveFrom > 0) {
             exclusiveFrom = until;

@@ -28,12 +28,10 @@ public final class ChangeRecovery {
         if (change == null || !change.owner().equals(expired.owner()) || change.renewed() != expired.renewed()) {
             return;
         }
-        if (name.startsWith(SystemTable.JOURNAL)) {
-            new DraftCompletion(context).takeOver(table);
-        } else if (change.draft() == null) {
+        if (name.startsWith(SystemTable.JOURNAL) || change.draft() != null) {
+            context.journals().endExpired(context, table);
+        } else {
             new Settling(context).takeOver(table, name);
-        } else if (context.describe(change.draft().journal()) == null) {
-            new DraftCompletion(context).release(table);
         }
     }
 }

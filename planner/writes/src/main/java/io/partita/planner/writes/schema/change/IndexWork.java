@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and drops global indexes. A table builds one at a time, so each request waits for the one before it. */
-record IndexWork(ChangeContext context, Fence fence) {
+public record IndexWork(ChangeContext context, Fence fence) {
     static final Duration POLL = Duration.ofMillis(250);
 
     /** The indexes of one definition that another one lacks. */
@@ -95,7 +95,7 @@ record IndexWork(ChangeContext context, Fence fence) {
     }
 
     /** Returns false if the table has no such index. */
-    boolean drop(String table, String index) {
+    public boolean drop(String table, String index) {
         return update(new TableUpdate.DropIndex(table, index), index, false) != null;
     }
 

@@ -25,10 +25,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the change that a table is under, and takes it over if its owner has died. */
-record Settling(ChangeContext context) {
+public record Settling(ChangeContext context) {
 
     /** The time that a server gets for the requests which passed the fence of the former owner just before a takeover. */
-    static final Duration LAST_REQUESTS = Duration.ofMillis(500);
+    public static final Duration LAST_REQUESTS = Duration.ofMillis(500);
 
     Completion completion() {
         return new Completion(context, new RelatedTables(context, this));
@@ -80,7 +80,7 @@ record Settling(ChangeContext context) {
                         "the rows of table \"" + name + "\" were in \"" + SystemTable.NEXT + name
                                 + "\", which is gone; restore the table from a backup");
             } else if (change != null && change.draft() != null && (isMoving || change.holdsUp(intent))) {
-                if (new DraftCompletion(context).tryEnd(held)) {
+                if (context.journals().tryEnd(context, held)) {
                     continue;
                 }
             } else if (isMoving && change == null) {

@@ -69,8 +69,13 @@ public final class TableChanges {
     /** A constraint or a NOT NULL column, and what is wrong with a row. */
     public record Violation(String rule, String message) {}
 
-    public TableChanges(SqlCatalog catalog, InstantSource clock, ReadContext reads, Supplier<TransactionLocks> owners) {
-        this.context = new ChangeContext(catalog, clock, reads, new OpenWriters(owners, reads));
+    public TableChanges(
+            SqlCatalog catalog,
+            InstantSource clock,
+            ReadContext reads,
+            Supplier<TransactionLocks> owners,
+            Journals journals) {
+        this.context = new ChangeContext(catalog, clock, reads, new OpenWriters(owners, reads), journals);
         this.settling = new Settling(context);
         this.completion = settling.completion();
         this.outcome = new ChangeOutcome(settling);

@@ -47,6 +47,7 @@ public final class TableHolds implements AutoCloseable {
     private final Workers workers;
     private final Transactions transactions;
     private final Supplier<TransactionLocks> locks;
+    private final Journals journals;
     private final Map<String, ChangeLease> leases = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Runnable renewal = this::renew;
@@ -65,17 +66,19 @@ public final class TableHolds implements AutoCloseable {
             InstantSource clock,
             Workers workers,
             Transactions transactions,
-            Supplier<TransactionLocks> locks) {
+            Supplier<TransactionLocks> locks,
+            Journals journals) {
         this.catalog = catalog;
         this.clock = clock;
         this.workers = workers;
         this.transactions = transactions;
         this.locks = locks;
+        this.journals = journals;
     }
 
     ChangeContext context(Execution execution) {
         ReadContext reads = new ReadContext(transactions.store(), workers, Arguments.NONE, execution);
-        return new ChangeContext(catalog, clock, reads, new OpenWriters(transactions::newLocks, reads));
+        return new ChangeContext(catalog, clock, reads, new OpenWriters(transactions::newLocks, reads), journals);
     }
 
     /**
@@ -103,7 +106,8 @@ public final class TableHolds implements AutoCloseable {
 
         requireOwner(name);
         Settling settling = new Settling(context(execution));
-        locks.get().lockTable(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
+        locks.get()
+                .lockTable(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
         return SchemaAttempts.repeat(() -> {
             SqlTable table = settling.idle(name, TableIntent.DEFINE);
             if (table == null) {

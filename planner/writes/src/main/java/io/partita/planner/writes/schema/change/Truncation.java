@@ -37,7 +37,7 @@ public final class Truncation {
     private final Fence fence;
     private long deleted;
 
-    Truncation(ChangeContext context, Fence fence) {
+    public Truncation(ChangeContext context, Fence fence) {
         this.store = context.store();
         this.catalog = context.catalog();
         this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
@@ -74,7 +74,7 @@ public final class Truncation {
     }
 
     /** @throws QueryException if it cannot go on; the message says how many items are gone */
-    void truncate(String table) {
+    public void truncate(String table) {
         try {
             // A stream and a history have to show each deletion.
             if (!store.capabilities().tableChanges()

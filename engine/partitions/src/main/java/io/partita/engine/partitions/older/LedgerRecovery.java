@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.transaction;
+package io.partita.engine.partitions.older;
 
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionPlace;
@@ -9,9 +9,10 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.partition.transactions.OpenTransaction;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.transaction.LedgerClient;
+import io.partita.engine.partitions.transaction.TransactionAges;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,13 +21,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the time of tokens, and finishes the transactions of the ledger that release 0.2.0 has left open. The leader of a replica set does so for the items that are
- * locked there, and the leader of the metadata set for the ledger. Several nodes may do the same step at once. For one
- * thread.
+ * Finishes the transactions of the ledger that release 0.2.0 has left open. The leader of a replica set does so for the items that are locked there, and
+ * the leader of the metadata set for the ledger. Several nodes may do the same step at once. For one thread.
  */
-public final class Recovery {
+public final class LedgerRecovery {
     /** A transaction that stays unfinished for so long is no longer left to its coordinator. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    public static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** Of the ledger, in one step. */
     private static final int MOST_TRANSACTIONS = 1_000;
@@ -35,20 +35,17 @@ public final class Recovery {
     private final Supplier<Catalog> catalog;
     private final TransactionAges locks;
     private final TransactionAges entries;
-    private final LongSupplier nanoClock;
-    private final Map<Integer, Timekeeper> timekeepers = new HashMap<>();
 
     /**
      * The recovery of a node.
      *
      * @param catalog where partitions are, as far as the node knows
      */
-    public Recovery(ReplicaSets sets, Supplier<Catalog> catalog, LongSupplier nanoClock) {
+    public LedgerRecovery(ReplicaSets sets, Supplier<Catalog> catalog, LongSupplier nanoClock) {
         this.ledger = new LedgerClient(sets);
         this.catalog = catalog;
         this.locks = new TransactionAges(nanoClock);
         this.entries = new TransactionAges(nanoClock);
-        this.nanoClock = nanoClock;
     }
 
     /**
@@ -62,7 +59,6 @@ public final class Recovery {
                 .flatMap(replica -> replica.prepared().transactions().stream())
                 .collect(Collectors.toSet()));
         led.forEach(this::unlock);
-        led.forEach(this::keepTime);
         led.stream()
                 .filter(replica -> replica.replicaSetId() == ClusterState.METADATA_SET_ID)
                 .forEach(this::tendLedger);
@@ -75,12 +71,6 @@ public final class Recovery {
                 ledger.apply(replica.replicaSetId(), new FinishItems(id, storageKeys, committed));
             }
         });
-    }
-
-    private void keepTime(Replica replica) {
-        timekeepers
-                .computeIfAbsent(replica.replicaSetId(), id -> new Timekeeper(ledger, id, nanoClock))
-                .step(LedgerState.read(replica.store()));
     }
 
     private void tendLedger(Replica replica) {

@@ -1,4 +1,4 @@
-package io.partita.planner.writes.schema.change;
+package io.partita.planner.writes.schema.older;
 
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.expression.Condition;
@@ -14,6 +14,8 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.Conversion;
 import io.partita.planner.queries.access.RowLog;
+import io.partita.planner.writes.schema.change.ChangeContext;
+import io.partita.planner.writes.schema.change.ChangeLease;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.partita.planner.writes.schema.change;
+package io.partita.planner.writes.schema.older;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -21,6 +21,11 @@ import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.session.Execution;
 import io.partita.planner.writes.constraint.Guards;
+import io.partita.planner.writes.schema.change.ChangeContext;
+import io.partita.planner.writes.schema.change.ChangeLease;
+import io.partita.planner.writes.schema.change.IndexWork;
+import io.partita.planner.writes.schema.change.Settling;
+import io.partita.planner.writes.schema.change.Truncation;
 import io.partita.planner.writes.send.OutdatedPlans;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DraftCompletion(ChangeContext context) {
 
-    /** Ends the commit that has marked a table, if its owner is gone. Returns false if the caller has to wait. */
+    /** Does what {@link io.partita.planner.writes.schema.change.Journals#tryEnd} says. */
     boolean tryEnd(SqlTable marked) {
         try {
             SqlTable journal = context.describe(marked.rules().change().draft().journal());
