@@ -2,7 +2,6 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.tck.fixtures.ReleasedJar;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +34,8 @@ class FailoverTest {
     void everyKillOfTheLeaderIsFollowedByAnotherLeader() throws Exception {
         List<Long> pauses = new ArrayList<>();
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            for (int node = 0; IS_RELEASED && node < cluster.size(); node++) {
-                cluster.node(node).install(ReleasedJar.of(ReleasedJar.LAST));
+            if (IS_RELEASED) {
+                cluster.installLastRelease();
             }
             cluster.start();
             List<Request> history;

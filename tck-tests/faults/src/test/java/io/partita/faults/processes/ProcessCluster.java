@@ -2,6 +2,7 @@ package io.partita.faults.processes;
 
 import io.partita.engine.messaging.certificate.ClusterCertificates;
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ReleasedJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +174,11 @@ final class ProcessCluster implements AutoCloseable {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         return -1;
+    }
+
+    /** Lets each node start as the last release. */
+    void installLastRelease() {
+        nodes.forEach(node -> node.install(ReleasedJar.of(ReleasedJar.LAST)));
     }
 
     int size() {

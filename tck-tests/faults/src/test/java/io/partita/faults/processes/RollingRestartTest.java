@@ -46,7 +46,7 @@ class RollingRestartTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void upgradesFromTheLastRelease() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            installLastRelease(cluster);
+            cluster.installLastRelease();
             restartAll(
                     cluster,
                     () -> assertThatCode(() -> checkTransactions(cluster)).doesNotThrowAnyException());
@@ -77,7 +77,7 @@ class RollingRestartTest {
     void driversOfBothReleasesLoseNoTransferInAnUpgrade() throws Exception {
         List<Connector> drivers = List.of(DriverManager::getConnection, driverOfLastRelease());
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            installLastRelease(cluster);
+            cluster.installLastRelease();
             cluster.start();
             try (LockingTransfers transfers = new LockingTransfers(cluster, drivers)) {
                 for (int node = 0; node < cluster.size(); node++) {
@@ -94,7 +94,7 @@ class RollingRestartTest {
     void driversOfBothReleasesMigrateThroughNodesOfBoth() throws Exception {
         Connector released = driverOfLastRelease();
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            installLastRelease(cluster);
+            cluster.installLastRelease();
             cluster.node(0).install(System.getProperty("java.class.path"));
             cluster.start();
             for (int node = 0; node < 2; node++) {
@@ -140,12 +140,6 @@ class RollingRestartTest {
 
             assertThat(statement.executeUpdate("DELETE FROM " + table + " WHERE id IN (1, 1000) AND n = 7"))
                     .isEqualTo(2);
-        }
-    }
-
-    private static void installLastRelease(ProcessCluster cluster) {
-        for (int node = 0; node < cluster.size(); node++) {
-            cluster.node(node).install(ReleasedJar.of(ReleasedJar.LAST));
         }
     }
 

@@ -58,7 +58,10 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     private final Set<Lock> undoable = ConcurrentHashMap.newKeySet();
     private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
 
-    /** The locks of whole tables, which the commit checks. */
+    /** The locks of whole tables. */
+    private final Set<Lock> ofTables = ConcurrentHashMap.newKeySet();
+
+    /** Those of them that a program has asked for, which the commit checks. */
     private final Set<Lock> checked = ConcurrentHashMap.newKeySet();
 
     /** The locks of tables that the store does not offer to this user. */
@@ -439,6 +442,12 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
 
     /** Executes LOCK TABLE for one table. */
     public void lockTable(Lock lock, Contention waiting) {
+        makeOthersWait(lock, waiting);
+        checked.add(lock);
+    }
+
+    /** Locks a table that a lease protects anyway. A new leader does not know this lock, and the commit does not miss it. */
+    public void makeOthersWait(Lock lock, Contention waiting) {
         Obstacle obstacle = enqueue(List.of(lock), waiting, this::note, awaited -> {});
         if (obstacle == null) {
             throw new QueryException(
@@ -450,7 +459,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         } else if (obstacle != Obstacle.NONE) {
             throw unavailable(lock, waiting);
         }
-        checked.add(lock);
+        ofTables.add(lock);
     }
 
     /** How many locks it has that are not recorded, which is also a position for {@link #releaseSince}. */
@@ -472,6 +481,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
                 return;
             }
             ended.forEach(undoable::remove);
+            ended.forEach(ofTables::remove);
             ended.forEach(checked::remove);
             later.removeIf(lock -> !undoable.contains(lock));
         }
@@ -483,7 +493,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
-    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one, or that of a table. */
+    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one, or that of a LOCK TABLE. */
     public void checkBeforeCommit() {
         requireOpen();
         try {
@@ -501,7 +511,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
 
     /** The tables that it has locked as a whole. */
     public Set<String> tables() {
-        return checked.stream().map(Lock::table).collect(Collectors.toSet());
+        return ofTables.stream().map(Lock::table).collect(Collectors.toSet());
     }
 
     private static boolean isAdvisory(Lock lock) {

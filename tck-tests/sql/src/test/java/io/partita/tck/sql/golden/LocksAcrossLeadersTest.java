@@ -77,4 +77,48 @@ class LocksAcrossLeadersTest extends TwoConnections {
         run(one, "COMMIT");
         assertThat(number(other, "SELECT id FROM lobby")).isOne();
     }
+
+    @Test
+    void aMigrationKeepsItsTables() throws Exception {
+        run(one, "BEGIN", "ALTER TABLE rooms ADD beds INT", "UPDATE rooms SET n = 7, beds = 2 WHERE id = 1");
+        run(other, "SET lock_timeout = '200ms'");
+        for (int node = 0; node < 3; node++) {
+            cluster.deposeLeaders(node);
+            assertFails("55P03", other, "UPDATE rooms SET n = 100 WHERE id = 1");
+            assertFails("55P03", other, "INSERT INTO rooms (id, n) VALUES (99, 100)");
+            assertFails("55P03", other, "ALTER TABLE rooms ADD floor INT");
+            run(one, "UPDATE rooms SET beds = beds + 1 WHERE id = 1");
+        }
+        run(one, "COMMIT");
+        assertThat(number(other, "SELECT n * 10 + beds FROM rooms WHERE id = 1"))
+                .isEqualTo(75);
+        assertThat(number(other, "SELECT COUNT(*) FROM rooms WHERE n = 100")).isZero();
+    }
+
+    /** The rival's write gets the locks that the new leader does not know, and must still not overwrite the migration's. */
+    @Test
+    void aWriteThatBeginsAfterTheChangeOfLeaderLosesNoUpdate() throws Exception {
+        run(one, "UPDATE rooms SET n = 0 WHERE id = 1");
+        run(one, "BEGIN", "ALTER TABLE rooms ADD beds INT", "UPDATE rooms SET n = n + 1 WHERE id = 1");
+        for (int node = 0; node < 3; node++) {
+            cluster.deposeLeaders(node);
+        }
+        together(2, (connection, number) -> {
+            if (number == 0) {
+                run(connection, "UPDATE rooms SET n = n + 10 WHERE id = 1");
+            } else {
+                run(one, "COMMIT");
+            }
+        });
+        assertThat(number(other, "SELECT n FROM rooms WHERE id = 1")).isEqualTo(11);
+    }
+
+    @Test
+    void theLockThatAProgramHasAskedForIsChecked() throws Exception {
+        run(one, "BEGIN", "LOCK TABLE rooms IN EXCLUSIVE MODE", "ALTER TABLE rooms ADD beds INT");
+        for (int node = 0; node < 3; node++) {
+            cluster.deposeLeaders(node);
+        }
+        assertFails("40001", one, "COMMIT");
+    }
 }

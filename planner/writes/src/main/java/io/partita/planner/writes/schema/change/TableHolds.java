@@ -107,7 +107,7 @@ public final class TableHolds implements AutoCloseable {
         requireOwner(name);
         Settling settling = new Settling(context(execution));
         locks.get()
-                .lockTable(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
+                .makeOthersWait(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
         return SchemaAttempts.repeat(() -> {
             SqlTable table = settling.idle(name, TableIntent.DEFINE);
             if (table == null) {
