@@ -18,6 +18,9 @@ final class ElectionTimeout {
     /** Maintenance comes once a second. If it is this late, the process waits for the processor. */
     private static final long LATE_NANOS = Duration.ofMillis(1_300).toNanos();
 
+    /** After a leader's last heartbeat, a follower waits for up to two timeouts, and reports the loss within this further time. */
+    private static final long REPORT_NANOS = Duration.ofSeconds(3).toNanos();
+
     private final int leastMillis;
     private final int mostMillis;
     private final LongSupplier nanoTime;
@@ -25,6 +28,7 @@ final class ElectionTimeout {
     private long grown;
     private long calmSince;
     private long tended;
+    private long explainedUntil;
 
     ElectionTimeout(ConsensusOptions options, LongSupplier nanoTime) {
         this.leastMillis = options.electionMillis();
@@ -35,15 +39,24 @@ final class ElectionTimeout {
         this.tended = nanoTime.getAsLong();
         this.calmSince = tended;
         this.grown = tended - CALM_NANOS;
+        this.explainedUntil = tended;
     }
 
     synchronized int millis() {
         return millis;
     }
 
+    /** A process that ends closes its connections. That explains the next losses, even if the process runs again before they are reported. */
+    synchronized void peerHasLeft() {
+        explainedUntil = nanoTime.getAsLong() + 2 * TimeUnit.MILLISECONDS.toNanos(millis) + REPORT_NANOS;
+    }
+
     /** One stall costs several groups their leaders, and counts once. */
     synchronized void leaderWasTooSlow() {
         long now = nanoTime.getAsLong();
+        if (now - explainedUntil < 0) {
+            return;
+        }
         calmSince = now;
         if (millis < mostMillis && now - grown > TimeUnit.MILLISECONDS.toNanos(millis)) {
             grown = now;

@@ -63,13 +63,13 @@ public final class RaftHost implements Consensus, AutoCloseable {
             HostAndPort address,
             ConsensusOptions options,
             Listening listening,
-            LongSupplier nanoTime) {
+            ElectionTimeout timeout) {
         this.cluster = cluster;
         this.node = node;
         this.address = address;
         this.options = options;
         this.listening = listening;
-        this.timeout = new ElectionTimeout(options, nanoTime);
+        this.timeout = timeout;
         this.background = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "consensus-snapshots-" + node);
             thread.setDaemon(true);
@@ -106,9 +106,10 @@ public final class RaftHost implements Consensus, AutoCloseable {
             LongSupplier nanoTime) {
         ExecutorService requests = (ExecutorService) JRaftUtils.createExecutor("consensus-requests-", RPC_THREADS);
         try {
-            Listening listening = new Listening(listen(listen, requests, checks), requests, checks);
+            ElectionTimeout timeout = new ElectionTimeout(options, nanoTime);
+            Listening listening = new Listening(listen(listen, requests, checks, timeout), requests, checks);
             DirectResponses.install();
-            RaftHost host = new RaftHost(cluster, node, address, options, listening, nanoTime);
+            RaftHost host = new RaftHost(cluster, node, address, options, listening, timeout);
             NodeManager.getInstance().addAddress(new Endpoint(address.host(), address.port()));
             return host;
         } catch (RuntimeException e) {
@@ -118,9 +119,10 @@ public final class RaftHost implements Consensus, AutoCloseable {
     }
 
     /** A node that listened there before may take a moment to end. */
-    private static RpcServer listen(HostAndPort address, ExecutorService requests, PeerChecks checks) {
+    private static RpcServer listen(
+            HostAndPort address, ExecutorService requests, PeerChecks checks, ElectionTimeout timeout) {
         for (int attempt = 1; ; attempt++) {
-            RpcServer server = newServer(address, checks);
+            RpcServer server = newServer(address, checks, timeout);
             RaftRpcServerFactory.addRaftRequestProcessors(server, requests, requests);
             try {
                 server.init(null);
@@ -140,7 +142,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
     }
 
     /** JRaft's own factory passes on the port alone, and would listen at every address of the machine. */
-    private static RpcServer newServer(HostAndPort address, PeerChecks checks) {
+    private static RpcServer newServer(HostAndPort address, PeerChecks checks, ElectionTimeout timeout) {
         var bolt = new com.alipay.remoting.rpc.RpcServer(address.host(), address.port(), true);
         bolt.option(
                 BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new ChannelHandlers(checks.accepting(), List.of()));
@@ -151,6 +153,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
                 connection.close();
             }
         });
+        bolt.addConnectionEventProcessor(ConnectionEventType.CLOSE, (remote, connection) -> timeout.peerHasLeft());
         return new BoltRpcServer(bolt);
     }
 

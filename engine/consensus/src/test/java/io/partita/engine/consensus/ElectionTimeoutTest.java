@@ -40,6 +40,19 @@ class ElectionTimeoutTest {
     }
 
     @Test
+    void aLeaderThatWasKilledAndRunsAgainDoesNotCount() {
+        for (int kill = 0; kill < 3; kill++) {
+            timeout.peerHasLeft();
+            tend(4, 1);
+            timeout.leaderWasTooSlow();
+        }
+        assertThat(timeout.millis()).isEqualTo(1_000);
+        tend(2, 1);
+        timeout.leaderWasTooSlow();
+        assertThat(timeout.millis()).isEqualTo(2_000);
+    }
+
+    @Test
     void staysWhereLeasesRestOnIt() {
         ElectionTimeout fixed =
                 new ElectionTimeout(ConsensusOptions.DEFAULT.withLeaseReads(LeaseReads.DEFAULT), () -> now);
