@@ -207,16 +207,14 @@ public final class Coordinator {
 
     /** A single engine takes a command of any size. */
     private boolean fitOneEntry(List<Part> parts) {
-        return isAlone()
-                || (parts.size() <= MOST_OF_ONE_ENTRY
-                        && parts.stream()
-                                        .mapToInt(Part::replicaSetId)
-                                        .distinct()
-                                        .count()
-                                == 1
-                        && SetWrites.of(parts).values().stream()
-                                .allMatch(
-                                        share -> share.pieces(MOST_OF_ONE_ENTRY).size() == 1));
+        if (isAlone()) {
+            return true;
+        }
+        int[] sets = parts.stream().mapToInt(Part::replicaSetId).distinct().toArray();
+        // Cutting pieces encodes the writes, so the cheap tests come first.
+        return sets.length == 1
+                && parts.size() <= MOST_OF_ONE_ENTRY
+                && SetWrites.of(parts).get(sets[0]).pieces(MOST_OF_ONE_ENTRY).size() == 1;
     }
 
     /** Writes the items of one replica set with one command, and without locks. */

@@ -31,7 +31,7 @@ final class ColumnSpelling {
         this.scope = scope;
     }
 
-    /** How the values of a scalar spell their text, or null if they keep any spelling or are a constant's. */
+    /** How the values of a scalar spell their text. It is null if they keep any spelling, and for a constant. */
     @Nullable
     TypedText typedText(Scalar scalar) {
         TypedText declared = typedText(declaredType(scalar));

@@ -124,8 +124,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         if (type == TypedText.UUID
                 && written instanceof Expression.StringLiteral
                 && binding.has(Meaning.STRICT_TYPES)) {
-            // The first call refuses this literal. Statements that share the plan have others, which the execution
-            // checks.
+            // Statements that share the plan have other literals, so the execution checks them too.
             Scalar checked = uuid(written, value);
             return spelt(
                     type,
