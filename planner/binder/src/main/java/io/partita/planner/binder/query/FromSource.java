@@ -17,6 +17,7 @@ import io.partita.planner.binder.table.TableScope;
 import io.partita.planner.binder.table.ViewOutputs;
 import io.partita.planner.catalog.names.OtherAttributes;
 import io.partita.planner.catalog.names.StatementNames;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.catalog.table.Column;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.error.QueryErrorCode;
@@ -302,6 +303,7 @@ abstract sealed class FromSource {
         @Override
         OptionalInt known(Identifier column) {
             OptionalInt found = view.find(column);
+            found.ifPresent(ofView -> scope.used(view.scalars().get(ofView), Use.READ));
             return found.isEmpty() ? found : OptionalInt.of(use(found.getAsInt()));
         }
 

@@ -24,6 +24,7 @@ import io.partita.planner.catalog.table.TableTraits;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.function.RowIdentity;
 import io.partita.planner.values.implicit.TypedColumn;
+import io.partita.planner.values.predicate.AttributePaths;
 import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
@@ -113,7 +114,7 @@ public final class TableScope implements Scope {
 
     public Scalar resolve(PathExpression expression, Use use) {
         if (view != null) {
-            return resolve(expression, view);
+            return resolve(expression, view, use);
         }
         List<PathStep> steps = expression.steps();
         if (use == Use.READ && isRowIdentity(expression)) {
@@ -169,11 +170,12 @@ public final class TableScope implements Scope {
     }
 
     /** A column of the view, what lies in one, or all of them as a map. */
-    private Scalar resolve(PathExpression expression, ViewOutputs columns) {
+    private Scalar resolve(PathExpression expression, ViewOutputs columns, Use use) {
         List<PathStep> steps = expression.steps();
         if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
-                return within(columns.scalars().get(columns.get(first.name())), steps.subList(1, steps.size()));
+                return within(
+                        used(columns.scalars().get(columns.get(first.name())), use), steps.subList(1, steps.size()));
             } else if (steps.isEmpty()
                     && alias != null
                     && columns.find(expression.root()).isEmpty()) {
@@ -182,7 +184,13 @@ public final class TableScope implements Scope {
         }
         int column = columns.get(expression.root());
         names.checkDot(columns.columns().get(column), expression, name -> table);
-        return within(columns.scalars().get(column), steps);
+        return within(used(columns.scalars().get(column), use), steps);
+    }
+
+    /** Records the use of a column of the view, and returns it. */
+    public Scalar used(Scalar column, Use use) {
+        AttributePaths.of(List.of(column)).attributes().forEach(attribute -> names.useInView(table, attribute, use));
+        return column;
     }
 
     /** What a column of the view, or what lies in it, is called. */

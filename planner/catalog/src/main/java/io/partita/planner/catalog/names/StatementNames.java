@@ -270,15 +270,27 @@ public final class StatementNames {
         }
     }
 
-    /** Binds the columns of a query. Those of a stored view declare their names, so they refuse no write. */
+    /** Binds the columns of a query. Those of a stored view declare their names, so they refuse no write that does not use them. */
     public <T> T inColumns(Supplier<T> binder) {
-        Set<MentionKey> before = deliberateDepth > 0 ? Set.copyOf(unsampled.keySet()) : null;
+        Map<MentionKey, Mention> before = deliberateDepth > 0 ? Map.copyOf(unsampled) : null;
         T bound = binder.get();
         if (before != null) {
             unsampled.replaceAll((key, mention) ->
-                    before.contains(key) ? mention : new Mention(mention.tables(), mention.name(), Use.TESTED, true));
+                    before.getOrDefault(key, new Mention(mention.tables(), mention.name(), Use.TESTED, true)));
         }
         return bound;
+    }
+
+    /** Records the use of an attribute through the column of a view. A write that reads a likely typo there fails, unless it also assigns it. */
+    public void useInView(SqlTable table, String attribute, Use use) {
+        unsampled.computeIfPresent(
+                new MentionKey(List.of(table.name()), attribute),
+                (key, mention) -> mention.isDeliberate()
+                                && mention.use() != Use.ASSIGNED
+                                && use != Use.REMOVED
+                                && describe(mention).isSlip()
+                        ? new Mention(mention.tables(), mention.name(), use == Use.ASSIGNED ? use : Use.READ, true)
+                        : mention);
     }
 
     /** Records that the statement reads or writes a table. */
@@ -387,11 +399,13 @@ public final class StatementNames {
         groupsUndeclared = true;
     }
 
-    /** Records that the statement tests whether an attribute exists, so that its absence is expected. */
+    /** Records that the statement tests whether an attribute exists, so that its absence is expected. That does not clear a likely typo in a view. */
     public void tested(String attribute) {
         members.tested(attribute);
         strayDots.removeIf(dot -> dot.name().text().equals(attribute));
-        unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute) && mention.use() == Use.READ
+        unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute)
+                        && mention.use() == Use.READ
+                        && (deliberateDepth > 0 || !mention.isDeliberate())
                 ? new Mention(mention.tables(), mention.name(), Use.TESTED, mention.isDeliberate())
                 : mention);
     }
