@@ -10,7 +10,9 @@ import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.ScalarText;
+import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.expression.Truth;
+import io.partita.planner.values.form.StoredTime;
 import io.partita.planner.values.function.FunctionLibrary;
 import io.partita.planner.values.implicit.HiddenMembers;
 import io.partita.planner.values.implicit.TypedColumn;
@@ -260,6 +262,45 @@ public final class Entity {
                 .filter(each -> !isPiece(each) && !key.contains(each))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether one row can have several primary keys, because a time in that key is stored in several forms. */
+    public boolean hasSeveralKeys() {
+        return identity().stream()
+                .map(this::typeOf)
+                .anyMatch(column -> column != null && column.forms().size() > 1);
+    }
+
+    /** A stored value, and after it the same time in the other forms of its column. */
+    public List<AttributeValue> inAllForms(String attribute, AttributeValue value, Arguments arguments) {
+        TypedColumn column = typeOf(attribute);
+        AttributeValue time = column == null || column.forms().size() < 2 ? null : column.tryConvert(value, arguments);
+        if (time == null) {
+            return List.of(value);
+        }
+        Scalar compared = new Scalar.Constant(TimeValues.ordered(time, arguments));
+        Stream<AttributeValue> others = column.forms().stream()
+                .map(form -> new StoredTime(List.of(form), StoredTime.Role.EXACT, false)
+                        .of(compared)
+                        .evaluate(Row.EMPTY, arguments));
+        return Stream.concat(Stream.of(value), others).distinct().toList();
+    }
+
+    /** The items of the same row under its other primary keys. */
+    public List<Item> underOtherKeys(Item item, Arguments arguments) {
+        Map<String, AttributeValue> own = withPieces(item, Set.of(), arguments);
+        List<Item> all = new ArrayList<>(List.of(item));
+        for (String input : identity().stream().filter(own::containsKey).toList()) {
+            List<AttributeValue> forms = inAllForms(input, own.get(input), arguments);
+            for (Item spelt : List.copyOf(all)) {
+                for (AttributeValue other : forms.subList(1, forms.size())) {
+                    Map<String, AttributeValue> attributes = withPieces(spelt, Set.of(), arguments);
+                    attributes.put(input, other);
+                    all.add(withKeys(attributes, name -> sourcesOf(name).anyMatch(input::equals), arguments));
+                }
+            }
+        }
+        return all.subList(1, all.size());
     }
 
     /** The item of a new row. A key that the row gives itself stays. */

@@ -81,6 +81,9 @@ public final class ConstrainedWrites implements StatementRules {
         Item keyed = changed;
         if (table.entity() != null) {
             keyed = table.entity().update(changed, Watched.assigned(update), arguments);
+            if (before != null && table.entity().hasSeveralKeys()) {
+                keyed = TimeSpellings.underKeyOf(before, keyed, table, arguments);
+            }
             table.entity().warnIfHidden(keyed, arguments);
         }
         WriteKeys.require(table, keyed);

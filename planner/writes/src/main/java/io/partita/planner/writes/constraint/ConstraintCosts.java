@@ -33,7 +33,9 @@ public final class ConstraintCosts {
         }
         if ((write.inserts() || Watched.movesRows(write)) && Watched.comparesTimes(write)) {
             costs.add(TableKeys.keyName(table.definition())
-                    + ": a check for the same time as a local time or an instant");
+                    + (TimeSpellings.hasSeveralForms(table)
+                            ? ": a check for the same time in its other forms"
+                            : ": a check for the same time as a local time or an instant"));
         }
         boolean mayBeReferenced = deletes
                 || Watched.movesRows(write)

@@ -10,7 +10,6 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.planner.catalog.column.RowDefaults;
-import io.partita.planner.catalog.table.MixedTimes;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.plans.WritePlan;
 import io.partita.planner.queries.read.context.ReadContext;
@@ -110,10 +109,8 @@ final class Enforcement {
                 newRows.add(put.item());
             }
         }
-        if (MixedTimes.areInKeyOf(table)) {
-            UniqueKey primary = UniqueKey.primary(table);
-            newRows.forEach(row -> primary.otherPlaces(row, arguments).forEach(place -> keys.add(place.key())));
-        }
+        newRows.forEach(
+                row -> TimeSpellings.otherPlaces(table, row, arguments).forEach(place -> keys.add(place.key())));
         if (items.locksWrites() && requests.stream().anyMatch(WriteRequest.Delete.class::isInstance)) {
             foreignKeys.awaitChildren(table);
         }

@@ -10,6 +10,7 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.catalog.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.catalog.table.TableTraits;
@@ -31,7 +32,6 @@ final class NewRows {
     private final Relatives relatives;
     private final ReadContext context;
     private final List<UniqueKey> uniques;
-    private final UniqueKey primary;
     private final long write;
     private final Map<ItemId, WriteRequest> writes = new LinkedHashMap<>();
 
@@ -41,7 +41,6 @@ final class NewRows {
         this.relatives = relatives;
         this.context = context;
         this.uniques = UniqueKey.guarded(table).toList();
-        this.primary = UniqueKey.primary(table);
         this.write = write;
     }
 
@@ -76,14 +75,15 @@ final class NewRows {
         if (!(put.options().condition() instanceof Condition.NotExists)
                 || put.options().returnValues() != ReturnValues.NONE
                 || !addOnce(new ItemId(table.name(), key), put)
-                || !addOtherPlaces(primary, put.item())) {
+                || !addAbsent(
+                        table.definition().key(), TimeSpellings.otherPlaces(table, put.item(), context.arguments()))) {
             return false;
         }
         for (UniqueKey unique : uniques) {
             ItemId guard = unique.place(put.item());
             if (guard != null
                     && !(addOnce(guard, Guards.put(guard, key, write, Guards.ifAbsent()))
-                            && addOtherPlaces(unique, put.item()))) {
+                            && addAbsent(unique.schema(), unique.otherPlaces(put.item(), context.arguments())))) {
                 return false;
             }
         }
@@ -95,10 +95,10 @@ final class NewRows {
         return true;
     }
 
-    private boolean addOtherPlaces(UniqueKey key, Item row) {
-        for (ItemId place : key.otherPlaces(row, context.arguments())) {
+    private boolean addAbsent(KeySchema key, List<ItemId> places) {
+        for (ItemId place : places) {
             WriteOptions ifAbsent = WriteOptions.onlyIf(
-                    new Condition.NotExists(Path.of(key.schema().partition().name())));
+                    new Condition.NotExists(Path.of(key.partition().name())));
             if (!TimeSpellings.checksAtCommit(context)
                     || !addOnce(place, new WriteRequest.Check(place.table(), place.key(), ifAbsent))) {
                 return false;

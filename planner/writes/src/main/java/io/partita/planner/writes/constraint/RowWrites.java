@@ -100,6 +100,9 @@ final class RowWrites {
         derived.addAll(table.rowRules().generated().keySet());
         if (table.entity() != null) {
             derived.addAll(table.entity().keys());
+            table.entity().identity().stream()
+                    .filter(name -> !key.contains(name))
+                    .forEach(derived::add);
             assigned.stream().filter(Entity::isPiece).forEach(derived::add);
         }
         UniqueKey.guarded(table).forEach(unique -> derived.addAll(unique.times().columns()));

@@ -15,6 +15,7 @@ import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.session.Execution;
 import io.partita.planner.values.session.Execution.Warning;
+import io.partita.planner.writes.send.WriteKeys;
 import io.partita.planner.writes.transaction.CurrentItems;
 import io.partita.planner.writes.transaction.item.ItemId;
 import io.partita.planner.writes.transaction.item.StoredItems;
@@ -69,7 +70,7 @@ final class TimeSpellings {
                 return false;
             }
             ItemId own = key.place(put.item());
-            List<ItemId> others = key.otherPlaces(put.item(), context.arguments());
+            List<ItemId> others = otherPlaces(table, put.item(), context.arguments());
             if (!places.add(own) || !others.stream().allMatch(places::add)) {
                 return false;
             }
@@ -91,6 +92,50 @@ final class TimeSpellings {
         }
     }
 
+    /** Whether a table is written through an entity view whose primary key has a time in several forms. */
+    static boolean hasSeveralForms(SqlTable table) {
+        return table.entity() != null && table.entity().hasSeveralKeys();
+    }
+
+    /** The other items that may hold the row with this key. */
+    static List<ItemId> otherPlaces(SqlTable table, Item row, Arguments arguments) {
+        if (hasSeveralForms(table)) {
+            return table.entity().underOtherKeys(row, arguments).stream()
+                    .map(other -> placeOf(table, other))
+                    .toList();
+        }
+        return MixedTimes.areInKeyOf(table) ? UniqueKey.primary(table).otherPlaces(row, arguments) : List.of();
+    }
+
+    /** An updated row of an entity under its former key, if its new one differs only in the form of a time. */
+    static Item underKeyOf(Item former, Item row, SqlTable table, Arguments arguments) {
+        WriteKeys.require(table, row);
+        return table.entity().underOtherKeys(row, arguments).stream()
+                .filter(other -> placeOf(table, other).equals(placeOf(table, former)))
+                .findFirst()
+                .orElse(row);
+    }
+
+    private static ItemId placeOf(SqlTable table, Item row) {
+        return new ItemId(table.name(), KeyValues.of(table.definition().key(), row));
+    }
+
+    /** The row in the form that the application has given to its key. A row that is new keeps the first form. */
+    private Item inStoredForm(SqlTable table, Item row) {
+        KeyValidation.check(table.definition().key(), placeOf(table, row).key());
+        List<Item> others =
+                items.read(placeOf(table, row)) == null ? table.entity().underOtherKeys(row, arguments) : List.of();
+        for (Item other : others) {
+            if (items.read(placeOf(table, other)) != null) {
+                return table.rowRules().complete(other);
+            }
+        }
+        if (checksAtCommit) {
+            others.forEach(other -> items.dependIfRoom(placeOf(table, other), Set.of()));
+        }
+        return row;
+    }
+
     /** Why a store refuses the check of the other spellings although it may take the rows; null for any other refusal. */
     static @Nullable String obstacle(StoreException refusal) {
         return refusal.code() == ErrorCode.ACCESS_DENIED
@@ -100,7 +145,9 @@ final class TimeSpellings {
 
     /** A new or moved row with the key of the stored row that it equals, or else with a free key. */
     Item withKey(SqlTable table, Item row) {
-        if (!MixedTimes.areInKeyOf(table)) {
+        if (hasSeveralForms(table)) {
+            return inStoredForm(table, row);
+        } else if (!MixedTimes.areInKeyOf(table)) {
             return row;
         }
         UniqueKey key = UniqueKey.primary(table);

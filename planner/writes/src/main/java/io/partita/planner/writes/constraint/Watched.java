@@ -160,7 +160,8 @@ final class Watched {
 
     /** Whether a new key has to be looked for in other spellings. PartiQL has no rules of columns, and compares text. */
     static boolean comparesTimes(WritePlan write) {
-        return MixedTimes.areInKeyOf(write.table()) && !(write instanceof WritePlan.Put put && put.columns() == null);
+        return (MixedTimes.areInKeyOf(write.table()) || TimeSpellings.hasSeveralForms(write.table()))
+                && !(write instanceof WritePlan.Put put && put.columns() == null);
     }
 
     /** Whether an update assigns values as they come, as PartiQL does, although its table has {@code constraints = 'always'}. */

@@ -32,9 +32,11 @@ import io.partita.planner.values.session.Execution;
 import io.partita.planner.writes.send.PendingWrite;
 import io.partita.planner.writes.send.WriteKeys;
 import io.partita.planner.writes.send.Written;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, UPSERT and REPLACE of one row: one request, and of a row that is there another one to update it. */
@@ -145,12 +147,20 @@ public final class RowPut {
         return put.table().guard(new WriteOptions(free, options.returnValues(), false));
     }
 
-    /** An application may have stored the input 7 as '7'. That is the same row. */
-    private static Condition isAlike(String name, Item item) {
+    /** An application may have stored the input 7 as '7', or a time in another form. That is the same row. */
+    private Condition isAlike(String name, Item item) {
         AttributeValue value = item.get(name);
-        AttributeValue twin = value == null ? null : StoredValue.twin(value);
         Condition same = WriteKeys.unchanged(name, item);
-        return twin == null ? same : new Condition.Or(List.of(same, Condition.equal(Path.of(name), twin)));
+        if (value == null) {
+            return same;
+        }
+        List<Condition> alike = new ArrayList<>(List.of(same));
+        Stream.concat(
+                        Stream.ofNullable(StoredValue.twin(value)),
+                        put.table().entity().inAllForms(name, value, arguments).stream()
+                                .skip(1))
+                .forEach(other -> alike.add(Condition.equal(Path.of(name), other)));
+        return alike.size() == 1 ? same : new Condition.Or(alike);
     }
 
     private final class PendingPut implements PendingWrite {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.remote.doctored.AmazonImitation;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An application writes the times of its primary key with the offset of its zone. No store notes that at Amazon, or for an undeclared attribute. */
+@Tag("ci")
 class OffsetsInPrimaryKeysTest {
     private static final String WINTER = "TIMESTAMPTZ '2024-01-01T09:30:00Z'";
     private static final String SUMMER = "TIMESTAMPTZ '2024-07-01T09:30:00Z'";

@@ -1,0 +1,108 @@
+package io.partita.tck.sql.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.remote.doctored.AmazonImitation;
+import java.io.IOException;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A write through a view neither doubles an item whose key has another form of its time, nor trusts a misspelt column. */
+@Tag("ci")
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class ViewsOfUntidyItemsTest {
+    private static final String RULES = " WITH RULES (sk = 'ORDER#' || seen, seen STORED AS"
+            + " '2020-01-01T00:00:00.000Z' OR '2020-01-01T00:00:00Z' OR '2020-01-01T00:00:00+02:00')";
+    private static final String ITEMS = "SELECT sk, n FROM app WHERE pk = 'u' ORDER BY sk";
+    private static final String FIRST = "ORDER#2026-03-01T09:00:00Z|";
+    private static final String SECOND = "ORDER#2026-03-01T12:00:00+02:00|";
+
+    @Parameter
+    private boolean isAtAmazon;
+
+    private final AmazonImitation amazon = new AmazonImitation(table -> true, false);
+    private Clients clients;
+
+    @BeforeEach
+    void load() {
+        clients = new Clients(isAtAmazon ? amazon.url() : "jdbc:partita:mem:" + UUID.randomUUID());
+        clients.run(
+                "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)",
+                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'ORDER#2026-03-01T09:00:00Z', 'seen': '2026-03-01T09:00:00Z', 'n': 1, 'shippedAt': 5}",
+                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'ORDER#2026-03-01T12:00:00+02:00', 'seen': '2026-03-01T12:00:00+02:00', 'n': 2}",
+                "CREATE VIEW orders AS SELECT pk, seen, n FROM app WHERE begins_with(sk, 'ORDER#')" + RULES,
+                "CREATE VIEW misspelt AS SELECT pk, seen, n, shipedAt FROM app WHERE begins_with(sk, 'ORDER#')" + RULES,
+                "CREATE VIEW above AS SELECT pk, n, shipedAt AS sent FROM misspelt");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        clients.close();
+        amazon.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            UPSERT INTO orders VALUES ('u', '2026-03-01T09:00:00.000Z', 7), ('u', '2026-03-01T10:00:00Z', 8)        | 7 | 8
+            UPSERT INTO orders VALUES ('u', '2026-03-01T10:00:00Z', 8)                                              | 1 | 8
+            INSERT INTO orders VALUES ('u', '2026-03-01T10:00:00Z', 8) ON CONFLICT (pk, seen) DO NOTHING            | 1 | 2
+            INSERT INTO orders VALUES ('u', '2026-03-01T10:00:00Z', 8) ON CONFLICT (pk, seen) DO UPDATE SET n = 9   | 1 | 9
+            UPDATE orders SET seen = seen, n = n + 10 WHERE pk = 'u'                                                | 11 | 12
+            UPDATE misspelt SET n = 3 WHERE pk = 'u' AND n = 2                                                      | 1 | 3
+            UPDATE above SET n = 3 WHERE pk = 'u' AND n = 2                                                         | 1 | 3
+            UPDATE misspelt SET shipedAt = 0, n = 4 WHERE pk = 'u' AND shipedAt IS NULL                             | 4 | 4
+            """)
+    void aWriteChangesTheItemThatIsThere(String statement, int first, int second) {
+        clients.run(statement);
+
+        assertThat(clients.sql(ITEMS)).isEqualTo(FIRST + first + " " + SECOND + second);
+        assertThat(clients.sql("SELECT COUNT(*) FROM app WHERE pk = 'u' AND sk = 'ORDER#' || seen"))
+                .isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            23505 | INSERT INTO orders VALUES ('u', '2026-03-01T09:00:00Z', 7)
+            23505 | INSERT INTO orders VALUES ('u', '2026-03-02T00:00:00Z', 7), ('u', '2026-03-01T10:00:00Z', 8)
+            23505 | UPDATE orders SET seen = '2026-03-01T10:00:00Z' WHERE pk = 'u' AND n = 1
+            42703 | DELETE FROM misspelt WHERE pk = 'u' AND shipedAt IS NULL
+            42703 | DELETE FROM misspelt m WHERE pk = 'u' AND m.shipedAt IS MISSING
+            42703 | UPDATE misspelt SET n = COALESCE(shipedAt, 0) WHERE pk = 'u'
+            42703 | DELETE FROM above WHERE pk = 'u' AND sent IS NULL
+            42703 | DELETE FROM app WHERE pk = 'u' AND n IN (SELECT n FROM above WHERE pk = 'u' AND sent IS NULL)
+            42703 | DELETE FROM app WHERE pk = 'u' AND n IN (SELECT m.n FROM misspelt m JOIN orders o ON o.n = m.n WHERE m.shipedAt IS NULL)
+            """)
+    void aWriteThatWouldDamageTheTableChangesNothing(String state, String statement) {
+        assertThat(clients.sql(statement)).startsWith("!" + state);
+        assertThat(clients.sql(ITEMS)).isEqualTo(FIRST + "1 " + SECOND + "2");
+    }
+
+    @Test
+    void aNewRowGetsTheFirstForm() {
+        clients.run("INSERT INTO orders VALUES ('u', '2026-03-02T00:00:00Z', 3)");
+
+        assertThat(clients.sql(ITEMS)).endsWith(" ORDER#2026-03-02T00:00:00.000Z|3");
+    }
+
+    @Test
+    void aTimeThatOnlyTheKeyHasIsFoundToo() {
+        clients.run(
+                "CREATE TABLE log (pk STRING PARTITION KEY, at STRING SORT KEY)",
+                "INSERT INTO log VALUE {'pk': 'u', 'at': '2026-03-01T09:00:00Z', 'n': 1}",
+                "CREATE VIEW entries AS SELECT pk, at, n FROM log WITH RULES (at STORED AS '2020-01-01T00:00:00.000Z' OR '2020-01-01T00:00:00Z')");
+        clients.run(
+                "UPSERT INTO entries VALUES ('u', '2026-03-01T09:00:00Z', 2)",
+                "UPDATE entries SET at = at, n = n + 1 WHERE pk = 'u'");
+
+        assertThat(clients.sql("SELECT at, n FROM log WHERE pk = 'u'")).isEqualTo("2026-03-01T09:00:00Z|3");
+    }
+}
