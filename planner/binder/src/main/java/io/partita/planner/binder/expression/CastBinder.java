@@ -13,6 +13,7 @@ import io.partita.planner.binder.type.TypeBoundsBinder;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.TypedText;
+import io.partita.planner.values.implicit.DialectFunction;
 import io.partita.planner.values.implicit.IdleCast;
 import io.partita.planner.values.implicit.VectorCast;
 import io.partita.planner.values.session.Meaning;
@@ -102,6 +103,16 @@ final class CastBinder {
 
         if (hasOwnRules(cast.type().element().orElse(cast.type()))) {
             return types.texts().cast(cast, converted);
+        }
+        if (cast.type()
+                        .element()
+                        .filter(element -> ColumnSpelling.typedText(element.name()) == TypedText.UUID)
+                        .isPresent()
+                && !cast.lenient()
+                && expressions.dialect().checksUuid(bound)) {
+            return new Scalar.Call(
+                    new IdleCast(SqlType.LIST, ValueForm.UUID.array(SqlType.STRING)),
+                    List.of(new Scalar.Call(DialectFunction.CHECKED_UUID, List.of(converted))));
         }
         return ColumnSpelling.typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))

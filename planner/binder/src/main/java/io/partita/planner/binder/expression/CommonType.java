@@ -159,7 +159,10 @@ public final class CommonType {
         places.forEach(place -> matched.set(place, chosen.next()));
         ValueForm form = types.forms().of(new Scalar.Call(function, operands));
         Binding binding = documents.expressions().binding();
-        places.forEach(place -> matched.set(place, types.texts().inForm(form, matched.get(place), binding)));
+        // The text of an array gets its spelling when it has been read as one.
+        places.stream()
+                .filter(place -> form.element() == null || !isOpen(matched.get(place)))
+                .forEach(place -> matched.set(place, types.texts().inForm(form, matched.get(place), binding)));
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         return choice(
@@ -219,7 +222,12 @@ public final class CommonType {
         SqlType type = stated(values, types);
         return type == null
                 ? values
-                : values.stream().map(value -> converted(value, type)).toList();
+                : types.texts()
+                        .constantsInForm(
+                                values.stream()
+                                        .map(value -> converted(value, type))
+                                        .toList(),
+                                documents.expressions().binding());
     }
 
     /** Reads text as JSON. Beside a member of a JSON value, only a literal map or list is read so. */

@@ -125,7 +125,12 @@ public final class ComparedOperands {
             BiFunction<TypedText, Scalar, Scalar> spelling = (type, value) -> hasBlanks
                     ? expressions.dialect().besideChar(value)
                     : expressions.dialect().spelt(type, value);
-            values.add(own == null && other != null ? spelling.apply(other, operand) : operand);
+            values.add(
+                    own != null || other == null
+                            ? operand
+                            : hasBlanks
+                                    ? spelling.apply(other, operand)
+                                    : expressions.dialect().spelt(other, written.get(values.size()), operand));
             columns.add(own == null || own == other ? null : value -> spelling.apply(own, value));
         }
         return expressions

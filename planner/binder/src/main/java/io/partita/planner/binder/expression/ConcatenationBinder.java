@@ -43,7 +43,11 @@ final class ConcatenationBinder {
         if (types.contains(SqlType.LIST) && !types.contains(SqlType.JSON)) {
             return expressions
                     .dialect()
-                    .array(DialectOperand.JOINED, DocumentConcatenation.LIST.of(list(left, right), list(right, left)));
+                    .array(
+                            DialectOperand.JOINED,
+                            new Scalar.Call(
+                                    DocumentConcatenation.LIST,
+                                    expressions.documents().inOneForm(List.of(list(left, right), list(right, left)))));
         } else if ((types.contains(SqlType.JSON) || types.contains(SqlType.MAP))
                 && !left.isPlainText()
                 && !right.isPlainText()) {

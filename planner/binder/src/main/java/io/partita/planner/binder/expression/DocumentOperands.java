@@ -28,6 +28,7 @@ import io.partita.planner.values.type.TypeNames;
 import io.partita.planner.values.type.ValueForm;
 import io.partita.planner.values.type.VectorValues;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -207,7 +208,20 @@ public record DocumentOperands(ExpressionBinder expressions) {
         if (QUANTIFIED.contains(signature.name()) && bound.size() == 3) {
             operands.set(0, expressions.numbers().besideElements(written.get(0), operands.get(0), bound.get(2)));
         }
+        List<Integer> places = IntStream.range(0, operands.size())
+                .filter(place -> signature.parameter(place).isArray()
+                        || signature.parameter(place).isElement())
+                .boxed()
+                .toList();
+        Iterator<Scalar> spelt =
+                inOneForm(places.stream().map(operands::get).toList()).iterator();
+        places.forEach(place -> operands.set(place, spelt.next()));
         return operands;
+    }
+
+    /** Gives the constants among arrays and their elements the spelling of the others, such as that of UUIDs. */
+    public List<Scalar> inOneForm(List<Scalar> values) {
+        return expressions.types().texts().constantsInForm(values, expressions.binding());
     }
 
     /** How text beside JSON is read. */
@@ -236,6 +250,9 @@ public record DocumentOperands(ExpressionBinder expressions) {
                 .filter(type -> type != SqlType.ANY && hasTypedArrays())
                 .findFirst()
                 .map(type -> ArrayOperator.READ.of(ofElements(open, type), name(type)))
+                .map(array -> inOneForm(
+                                Stream.concat(Stream.of(array), arrays.stream()).toList())
+                        .get(0))
                 .orElse(open);
     }
 

@@ -240,6 +240,14 @@ public final class FunctionBinder {
                 return nullIfEqual(written, List.of(typed, operands.get(1)));
             }
         }
+        if (written.get(0) instanceof Expression.StringLiteral && binding.has(Meaning.STRICT_TYPES)) {
+            // A quoted literal has the type of the other argument, and gives it to the result.
+            expressions.strict().requireCommon(written, operands);
+            Scalar typed = expressions.common().elements(operands).get(0);
+            if (!typed.equals(operands.get(0))) {
+                return nullIfEqual(written, List.of(typed, operands.get(1)));
+            }
+        }
         expressions.parameters().suggest(operands.get(0), operands.get(1));
         expressions.parameters().suggest(operands.get(1), operands.get(0));
         Scalar first = expressions.numbers().beside(operands.get(0), operands.get(1));

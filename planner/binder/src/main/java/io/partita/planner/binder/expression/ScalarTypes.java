@@ -17,6 +17,7 @@ import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.function.declaration.Signature;
 import io.partita.planner.values.function.time.IntervalOperator;
 import io.partita.planner.values.implicit.ArrayOperator;
+import io.partita.planner.values.implicit.DialectFunction;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.implicit.IdleCast;
 import io.partita.planner.values.implicit.JsonCoercion;
@@ -215,7 +216,8 @@ public final class ScalarTypes {
                 || call.function() instanceof CodedText
                 || call.function() instanceof DialectOperand
                 || call.function() == TypedText.CHAR
-                || call.function() == TypedText.UUID) {
+                || call.function() == TypedText.UUID
+                || call.function() == DialectFunction.CHECKED_UUID) {
             return of(call.operands().get(0));
         } else if (call.function() instanceof LibraryFunction library) {
             return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());

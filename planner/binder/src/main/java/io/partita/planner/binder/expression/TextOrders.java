@@ -103,16 +103,49 @@ public record TextOrders(ScalarTypes types) {
                 spelling, List.of(types.of(value).isTemporal() ? Conversions.castOf(value, SqlType.STRING) : value));
     }
 
-    /** Gives one of the results of a choice the spelling that the form of the choice promises. */
+    /** Gives a value the spelling of a form, or of its elements. An array gets it for each of its own. */
     Scalar inForm(ValueForm form, Scalar value, Binding binding) {
         ScalarFunction spelling = spellingOf(form, binding);
         boolean isNull = value instanceof Scalar.Constant constant && !Truth.isKnown(constant.value());
-        return spelling == null || isNull || types.forms().of(value).equals(form) ? value : spelt(spelling, value);
+        return spelling == null || isNull || single(types.forms().of(value)).equals(single(form))
+                ? value
+                : spelt(spelling, value);
+    }
+
+    /** Gives the constants among some values the spelling of the others, which may be arrays or their elements. */
+    List<Scalar> constantsInForm(List<Scalar> values, Binding binding) {
+        return values.stream()
+                .map(types.forms()::of)
+                .filter(form -> spellingOf(form, binding) != null)
+                .findFirst()
+                .map(form -> values.stream()
+                        .map(value -> value.isConstant() && isText(value) ? withForm(form, value, binding) : value)
+                        .toList())
+                .orElse(values);
+    }
+
+    private boolean isText(Scalar value) {
+        SqlType type = types.of(value);
+        return type == SqlType.STRING || type == SqlType.LIST || type == SqlType.ANY;
+    }
+
+    private Scalar withForm(ValueForm form, Scalar value, Binding binding) {
+        Scalar spelt = inForm(form, value, binding);
+        SqlType type = types.of(value);
+        return spelt == value || type == SqlType.ANY
+                ? spelt
+                : new Scalar.Call(
+                        new IdleCast(type, type == SqlType.LIST ? single(form).array(SqlType.STRING) : single(form)),
+                        List.of(spelt));
+    }
+
+    private static ValueForm single(ValueForm form) {
+        return form.element() == null ? form : form.ofElement();
     }
 
     /** The function that gives a text the one spelling of a form; null if the form has none. Strict types refuse other text. */
     public static @Nullable ScalarFunction spellingOf(ValueForm form, Binding binding) {
-        if (TypedText.of(form) == TypedText.UUID) {
+        if (TypedText.of(single(form)) == TypedText.UUID) {
             return binding.has(Meaning.STRICT_TYPES) ? DialectFunction.CHECKED_UUID : TypedText.UUID;
         }
         return CodedText.of(form);

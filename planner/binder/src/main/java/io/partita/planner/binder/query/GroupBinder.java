@@ -273,7 +273,10 @@ final class GroupBinder {
         } else if (operands.size() == 3) {
             // The third operand is the default of LAG or LEAD.
             Scalar value = operands.get(0);
-            Scalar byDefault = expressions.common().converted(operands.get(2), types.of(value));
+            Scalar byDefault = expressions
+                    .documents()
+                    .inOneForm(List.of(value, expressions.common().converted(operands.get(2), types.of(value))))
+                    .get(1);
             SqlType common = CommonType.of(types.of(value), types.of(byDefault));
             operands.set(
                     0,

@@ -157,7 +157,10 @@ public enum TypedText implements ScalarFunction {
 
     private AttributeValue compared(AttributeValue value) {
         try {
-            return value instanceof StringValue text ? read(text.value()) : value;
+            return this == UUID && value instanceof AttributeValue.ListValue list
+                    ? AttributeValue.of(
+                            list.elements().stream().map(this::compared).toList())
+                    : value instanceof StringValue text ? read(text.value()) : value;
         } catch (QueryException noSuchValue) {
             return value;
         }

@@ -41,8 +41,8 @@ public enum DialectFunction implements ScalarFunction {
     /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
     IN_RANGE(SqlType.NUMBER, DialectFunction::inRange),
 
-    /** The one spelling of a UUID, or an error if the operand is none. */
-    CHECKED_UUID(SqlType.STRING, DialectFunction::uuid),
+    /** The one spelling of a UUID or of those in an array, or an error if the operand is none. */
+    CHECKED_UUID(null, DialectFunction::uuid),
     /** Shifts the 32 bits of an INTEGER. */
     INTEGER_SHIFT_LEFT(
             SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() << by.intValue()))),
@@ -154,9 +154,12 @@ public enum DialectFunction implements ScalarFunction {
     private static @Nullable AttributeValue uuid(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
         return Truth.isKnown(value)
-                        && Conversions.convert(value, SqlType.STRING, arguments)
-                                instanceof AttributeValue.StringValue text
-                ? TypedText.UUID.read(text.value())
+                ? ArrayOperator.map(
+                        value,
+                        single -> Conversions.convert(single, SqlType.STRING, arguments)
+                                        instanceof AttributeValue.StringValue text
+                                ? TypedText.UUID.read(text.value())
+                                : single)
                 : value;
     }
 

@@ -65,6 +65,55 @@ class ComputedTypesTest {
         }
     }
 
+    /** LOW stands for the stored spelling of the UUID in the table, and UP for another one. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ARRAY[u] @> '{UP}'",
+                "ARRAY[u] @> '{UP}'::uuid[]",
+                "ARRAY[u] && '{UP}'",
+                "ARRAY[u] = '{UP}'",
+                "(ARRAY[u] || '{UP}')::text = '{LOW,LOW}'",
+                "ARRAY[u, 'UP']::text = '{LOW,LOW}'",
+                "array_append(ARRAY[u], 'UP')::text = '{LOW,LOW}'",
+                "array_position(ARRAY[u], 'UP') = 1",
+                "cardinality(array_remove(ARRAY[u], 'UP')) = 0",
+                "(CASE WHEN id = 2 THEN ARRAY[u] ELSE '{UP}' END)::text = '{LOW}'",
+                "(lag(u, 1, 'UP') OVER ())::text = 'LOW'",
+                "nullif('UP', (SELECT u FROM t WHERE id = 2))::text = 'LOW'",
+                "nullif('10', 1) > '9'",
+                "nullif('01', 2)::text = '1'",
+                "nullif('yes', false)::text = 'true'"
+            })
+    void aQuotedLiteralHasTheTypeOfItsNeighbours(String condition) throws SQLException {
+        try (Client client = client()) {
+            assertThat(client.run("SELECT "
+                            + condition
+                                    .replace("UP", "A000000000004000800000000000000B")
+                                    .replace("LOW", "a0000000-0000-4000-8000-00000000000b")
+                            + " FROM t WHERE id = 1"))
+                    .containsExactly("t");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'{zz}'::uuid[]",
+                "ARRAY[u] @> '{zz}'",
+                "ARRAY[u, 'zz']",
+                "'zz' IN (SELECT u FROM t)",
+                "nullif('x', 1)"
+            })
+    void aLiteralThatDoesNotFitItsNeighboursIsRefused(String value) throws SQLException {
+        try (Client client = client()) {
+            assertThatThrownBy(() -> client.run("SELECT " + value + " FROM t"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            failure -> assertThat(failure.getSQLState()).isEqualTo("22P02"));
+        }
+    }
+
     /** The two statements differ only in a literal, so they share their plan. */
     @ParameterizedTest
     @ValueSource(
