@@ -168,6 +168,10 @@ public final class RaftGroup implements ConsensusGroup {
         }
     }
 
+    int electionMillis() {
+        return timeout.millis();
+    }
+
     @Override
     public int bytesInFlight() {
         return inFlight.taken();

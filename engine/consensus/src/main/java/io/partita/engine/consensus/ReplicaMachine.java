@@ -149,7 +149,10 @@ final class ReplicaMachine implements StateMachine {
 
     @Override
     public void onStopFollowing(LeaderChangeContext context) {
-        if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
+        // The successor in a planned handover gets the same code, so only the words tell the two apart.
+        Status status = context.getStatus();
+        if (status.getRaftError() == RaftError.ERAFTTIMEDOUT
+                && status.getErrorMsg().startsWith("Lost connection")) {
             events.onSilentLeader(context.getLeaderId());
         }
     }

@@ -59,6 +59,25 @@ final class HandoverTest {
         }
     }
 
+    @Test
+    void aHandoverIsNoSignOfASlowLeader() {
+        try (LocalCluster cluster = LocalCluster.started(directory, 3, PATIENT)) {
+            cluster.apply(Rows.createTable());
+            int next = cluster.follower();
+            cluster.catchUp(next);
+            cluster.group(cluster.leader()).transferLeadership(cluster.peer(next));
+            LocalCluster.awaitTrue(
+                    "the other leads", () -> cluster.group(next).membership().isLeader());
+            cluster.apply(Rows.put(cluster.group(next).replica(), "key", 1));
+
+            // A loss is judged in the round after that in which it is noticed.
+            cluster.groups().forEach(RaftGroup::tend);
+            cluster.groups().forEach(RaftGroup::tend);
+
+            assertThat(cluster.groups()).extracting(RaftGroup::electionMillis).containsOnly(3_000);
+        }
+    }
+
     private static void handOver(LocalCluster cluster, boolean toAnyMember) {
         int leader = cluster.leader();
         RaftGroup group = cluster.group(leader);
