@@ -36,12 +36,15 @@ public final class LockOwner {
     /** Each of them is a write in every renewal. */
     static final int MOST_UNCHECKED = 1_000;
 
+    /** Locks of this age can wait for the next renewal. */
+    private static final Duration NEW = Duration.ofSeconds(1);
+
     private static final int MOST_RACES = 3;
 
     private final RowLocks table;
     private final String owner;
     private final Supplier<QueryException> onDeadlock;
-    private final Runnable renewal = this::renew;
+    private final Runnable renewal = this::renewUnlessNew;
 
     /** Whether each lock is exclusive, by its id. */
     private final Map<String, Boolean> held = new LinkedHashMap<>();
@@ -309,6 +312,13 @@ public final class LockOwner {
     synchronized void announce(@Nullable String id) {
         if (!Objects.equals(awaited, id)) {
             awaited = id;
+            renew();
+        }
+    }
+
+    /** The renewals of a process share one timer. Without this, a short statement would pay for one whenever it meets that timer. */
+    private void renewUnlessNew() {
+        if (table.now() + RowLocks.LEASE.minus(NEW).toMillis() >= safeUntil) {
             renew();
         }
     }
