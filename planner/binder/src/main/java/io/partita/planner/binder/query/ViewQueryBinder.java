@@ -10,6 +10,8 @@ import io.partita.planner.binder.bound.BoundStatement;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.view.BoundView;
 import io.partita.planner.binder.view.WrittenRules;
+import io.partita.planner.catalog.names.StatementNames;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.catalog.sample.InferredTypes;
 import io.partita.planner.catalog.table.Column;
 import io.partita.planner.catalog.table.SqlTable;
@@ -22,6 +24,7 @@ import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the query that defines a view: as items of one table where it can, and else as a derived table. */
@@ -45,8 +48,7 @@ public final class ViewQueryBinder {
                     && queried.query().conjuncts().stream().noneMatch(Scalar::isVolatile)) {
                 BoundQuery items = named(queried.query(), names, inner);
                 if (rules != null) {
-                    items = new ViewRuleBinder(inner.ofText(rules.source()), new BoundView.OfItems(view, items))
-                            .bind(rules.clause());
+                    items = withRules(new BoundView.OfItems(view, items), rules, inner);
                 }
                 BoundView.OfItems plain = new BoundView.OfItems(view, items);
                 List<ColumnDescription> columns = hasOwnTypes(plain) ? typedByOwnItems(items, inner) : items.columns();
@@ -60,6 +62,17 @@ public final class ViewQueryBinder {
         inner.views().derived().add(view);
         return new BoundView.OfRows(
                 new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
+    }
+
+    /** A write computes keys by the rules, so it reads their inputs. The other names in rules count as declared. */
+    private static BoundQuery withRules(BoundView.OfItems view, WrittenRules rules, Binding inner) {
+        StatementNames names = inner.names();
+        BoundQuery ruled =
+                names.inColumns(() -> new ViewRuleBinder(inner.ofText(rules.source()), view).bind(rules.clause()));
+        Objects.requireNonNull(new BoundView.OfItems(view.name(), ruled).entity())
+                .inputs()
+                .forEach(input -> names.useInView(ruled.table(), input, Use.READ));
+        return ruled;
     }
 
     /** Entities of one table may use one attribute for values of different types. Only then is the larger sample worth its cost. */

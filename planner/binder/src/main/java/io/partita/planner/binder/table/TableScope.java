@@ -174,8 +174,11 @@ public final class TableScope implements Scope {
         List<PathStep> steps = expression.steps();
         if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
-                return within(
-                        used(columns.scalars().get(columns.get(first.name())), use), steps.subList(1, steps.size()));
+                return member(
+                        columns.scalars().get(columns.get(first.name())),
+                        steps.subList(1, steps.size()),
+                        expression,
+                        use);
             } else if (steps.isEmpty()
                     && alias != null
                     && columns.find(expression.root()).isEmpty()) {
@@ -184,7 +187,16 @@ public final class TableScope implements Scope {
         }
         int column = columns.get(expression.root());
         names.checkDot(columns.columns().get(column), expression, name -> table);
-        return within(used(columns.scalars().get(column), use), steps);
+        return member(columns.scalars().get(column), steps, expression, use);
+    }
+
+    /** What lies in a column of the view. Its names are checked as those in a table are. */
+    private Scalar member(Scalar column, List<PathStep> steps, PathExpression written, Use use) {
+        Scalar member = within(used(column, use), steps);
+        if (!steps.isEmpty() && member instanceof Scalar.Attribute attribute) {
+            names.use(table, attribute.path(), steps, written.position(), use);
+        }
+        return member;
     }
 
     /** Records the use of a column of the view, and returns it. */

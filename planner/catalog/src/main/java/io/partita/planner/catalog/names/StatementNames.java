@@ -201,7 +201,11 @@ public final class StatementNames {
             unsampled.merge(
                     new MentionKey(names(tables), name.text()),
                     mention,
-                    (first, next) -> use.compareTo(first.use()) > 0 ? next : first);
+                    (first, next) -> use.compareTo(first.use()) <= 0
+                            ? first
+                            : use == Use.ASSIGNED && first.isDeliberate()
+                                    ? new Mention(tables, name, use, true)
+                                    : next);
         }
         if (known.isEmpty() || known.get().origin() == Column.Origin.SAMPLED) {
             tables.stream().filter(SqlTable::isSqlTable).forEach(table -> undeclared.put(table.name(), table));
