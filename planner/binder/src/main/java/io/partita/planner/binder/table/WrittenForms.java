@@ -10,8 +10,10 @@ import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.form.ExampleForm.Effect;
 import io.partita.planner.values.form.StoredTime;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.implicit.TypedColumn;
 import io.partita.planner.values.type.SqlType;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +58,17 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
             AttributeValue example = column.forms().isEmpty()
                     ? column.resultType().isTimestamp() && !replaces ? sampled(attribute) : null
                     : column.forms().get(0);
-            return example == null || example.equals(StoredTime.DATE)
-                    ? column.converted(value)
-                    : new ExampleForm(attribute, example, Effect.EXACT).of(column.converted(value));
+            if (example == null || example.equals(StoredTime.DATE)) {
+                return column.converted(value);
+            }
+            // A time keeps the digits that any of its forms has. Otherwise it would get the key of another item.
+            AttributeValue finest = column.forms().stream()
+                    .max(Comparator.comparingInt(TimeForm::digitsOf))
+                    .filter(form -> example instanceof AttributeValue.StringValue
+                            && TimeForm.digitsOf(form) > TimeForm.digitsOf(example))
+                    .orElse(example);
+            Scalar cut = new ExampleForm(attribute, finest, Effect.EXACT).of(column.converted(value));
+            return finest.equals(example) ? cut : new ExampleForm(attribute, example, Effect.CONVERTS).of(cut);
         }
         // Unwrapped, a sum is left to the store, and a literal to the arguments of the plan.
         AttributeType certain = value instanceof Scalar.Call call

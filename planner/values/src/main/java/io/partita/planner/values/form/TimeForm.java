@@ -272,6 +272,12 @@ public final class TimeForm {
                 .format(time);
     }
 
+    /** The digits after the second that a timestamp has as text; 0 for any other value. */
+    public static int digitsOf(AttributeValue time) {
+        Matcher form = LOCAL.matcher(time instanceof StringValue text ? text.value() : "");
+        return form.lookingAt() ? digits(form) : 0;
+    }
+
     private static int digits(Matcher form) {
         return form.group(2) == null ? 0 : form.group(2).length();
     }

@@ -37,10 +37,11 @@ class ViewsOfUntidyItemsTest {
         clients = new Clients(isAtAmazon ? amazon.url() : "jdbc:partita:mem:" + UUID.randomUUID());
         clients.run(
                 "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)",
-                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'ORDER#2026-03-01T09:00:00Z', 'seen': '2026-03-01T09:00:00Z', 'n': 1, 'shippedAt': 5}",
+                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'ORDER#2026-03-01T09:00:00Z', 'seen': '2026-03-01T09:00:00Z', 'n': 1, 'shippedAt': 5, 'addr': {'city': 'Oslo'}, 'owner': 'ann'}",
                 "INSERT INTO app VALUE {'pk': 'u', 'sk': 'ORDER#2026-03-01T12:00:00+02:00', 'seen': '2026-03-01T12:00:00+02:00', 'n': 2}",
                 "CREATE VIEW orders AS SELECT pk, seen, n FROM app WHERE begins_with(sk, 'ORDER#')" + RULES,
                 "CREATE VIEW misspelt AS SELECT pk, seen, n, shipedAt FROM app WHERE begins_with(sk, 'ORDER#')" + RULES,
+                "CREATE VIEW homes AS SELECT pk, sk, addr FROM app WITH RULES ()",
                 "CREATE VIEW above AS SELECT pk, n, shipedAt AS sent FROM misspelt");
     }
 
@@ -77,6 +78,8 @@ class ViewsOfUntidyItemsTest {
             42703 | DELETE FROM misspelt WHERE pk = 'u' AND shipedAt IS NULL
             42703 | DELETE FROM misspelt m WHERE pk = 'u' AND m.shipedAt IS MISSING
             42703 | UPDATE misspelt SET n = COALESCE(shipedAt, 0) WHERE pk = 'u'
+            42703 | DELETE FROM homes WHERE pk = 'u' AND addr.cty IS NULL
+            42703 | DELETE FROM homes h WHERE pk = 'u' AND h.addr ->> 'cty' IS NULL
             42703 | DELETE FROM above WHERE pk = 'u' AND sent IS NULL
             42703 | DELETE FROM app WHERE pk = 'u' AND n IN (SELECT n FROM above WHERE pk = 'u' AND sent IS NULL)
             42703 | DELETE FROM app WHERE pk = 'u' AND n IN (SELECT m.n FROM misspelt m JOIN orders o ON o.n = m.n WHERE m.shipedAt IS NULL)
@@ -91,6 +94,40 @@ class ViewsOfUntidyItemsTest {
         clients.run("INSERT INTO orders VALUES ('u', '2026-03-02T00:00:00Z', 3)");
 
         assertThat(clients.sql(ITEMS)).endsWith(" ORDER#2026-03-02T00:00:00.000Z|3");
+    }
+
+    @Test
+    void aTypoInARuleRemovesNoKey() {
+        clients.run(
+                "CREATE TABLE tasks (id STRING PARTITION KEY, GLOBAL INDEX by_g (g STRING PARTITION KEY))",
+                "INSERT INTO tasks VALUE {'id': '1', 'owner': 'ann', 'g': 'ann', 'state': 'open'}",
+                "CREATE VIEW wrong AS SELECT id, state FROM tasks WITH RULES (g = ownr WHEN state = 'open')",
+                "CREATE VIEW fresh AS SELECT id, state, owned FROM tasks WITH RULES (g = owned WHEN state = 'open')");
+
+        assertThat(clients.sql("UPDATE wrong SET state = 'open' WHERE id = '1'"))
+                .startsWith("!42703");
+        clients.run("INSERT INTO fresh VALUES ('2', 'open', 'bob')");
+
+        assertThat(clients.sql("SELECT g FROM tasks WHERE id IN ('1', '2') ORDER BY id"))
+                .isEqualTo("ann bob");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"['00Z', '00.123Z', '00Z'][n % 3]", "'00+0' || n || ':00'"})
+    void aProposedViewWritesEachRowBackToItsItem(String ending) {
+        clients.run(
+                "CREATE TABLE events (host STRING PARTITION KEY, ts STRING SORT KEY)",
+                "INSERT INTO events (host, ts, n) SELECT 'h', '2026-03-1' || n || 'T12:00:' || " + ending
+                        + ", n FROM generate_series(0, 9) g (n)");
+        String before = clients.sql("SELECT ts, n + 100 FROM events WHERE host = 'h' ORDER BY ts");
+        String proposal = clients.sql("SHOW ENTITIES FROM events");
+
+        clients.run(
+                proposal.substring(proposal.indexOf("CREATE VIEW"), proposal.lastIndexOf(')') + 1),
+                "UPSERT INTO events_item (host, ts, n) SELECT host, ts, n + 100 FROM events_item WHERE host = 'h'");
+
+        assertThat(clients.sql("SELECT ts, n FROM events WHERE host = 'h' ORDER BY ts"))
+                .isEqualTo(before);
     }
 
     @Test

@@ -99,7 +99,10 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
                         .reversed())
                 .toList();
         if (isInKey) {
-            return new TypeGuess(StoredTime.typeOf(forms), forms.size() > MOST_FORMS ? List.of() : forms, true);
+            // Without all its forms, a time that is read and written back would make another key. So it stays text.
+            return forms.size() > MOST_FORMS
+                    ? new TypeGuess(SqlType.STRING, List.of(), true)
+                    : new TypeGuess(StoredTime.typeOf(forms), forms, true);
         }
         List<AttributeValue> usual = forms.subList(0, 1);
         String layout = StoredTime.layout(forms.get(0));
