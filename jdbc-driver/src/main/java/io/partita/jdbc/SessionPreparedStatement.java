@@ -215,22 +215,22 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     @Override
     public void setByte(int index, byte value) throws SQLException {
-        bind(index, AttributeValue.of(value));
+        bind(index, AttributeValue.of(value), value);
     }
 
     @Override
     public void setShort(int index, short value) throws SQLException {
-        bind(index, AttributeValue.of(value));
+        bind(index, AttributeValue.of(value), value);
     }
 
     @Override
     public void setInt(int index, int value) throws SQLException {
-        bind(index, AttributeValue.of(value));
+        bind(index, AttributeValue.of(value), value);
     }
 
     @Override
     public void setLong(int index, long value) throws SQLException {
-        bind(index, AttributeValue.of(value));
+        bind(index, AttributeValue.of(value), value);
     }
 
     @Override
@@ -250,7 +250,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     @Override
     public void setBytes(int index, byte @Nullable [] value) throws SQLException {
-        bind(index, value == null ? null : AttributeValue.of(value.clone()));
+        bind(index, value == null ? null : AttributeValue.of(value.clone()), value);
     }
 
     @Override

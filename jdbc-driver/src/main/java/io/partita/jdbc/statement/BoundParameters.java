@@ -45,13 +45,13 @@ public final class BoundParameters {
     private final List<ParameterDescription> descriptions;
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
-    private final boolean hasWholeDivision;
+    private final boolean followsPostgresql;
     private final BitSet displaced = new BitSet();
     private final BitSet displacedInBatch = new BitSet();
     private Map<Integer, SqlType> times = Map.of();
 
     public BoundParameters(PreparedQuery query) {
-        this.hasWholeDivision = query.source().options().dialect().has(Meaning.TYPED_NUMBERS);
+        this.followsPostgresql = query.source().options().dialect().has(Meaning.TYPED_NUMBERS);
         this.descriptions = query.parameters();
         this.values = new AttributeValue[descriptions.size()];
         this.given = new boolean[descriptions.size()];
@@ -62,7 +62,7 @@ public final class BoundParameters {
      *
      * @param index from 1
      * @param value null for SQL NULL
-     * @param source the object that the value was made of, if that may be a date or timestamp
+     * @param source the object that the value was made of, whose class may decide the type of the parameter
      * @throws SQLException 07009 if there is no such parameter
      */
     public void set(int index, @Nullable AttributeValue value, @Nullable Object source) throws SQLException {
@@ -133,17 +133,9 @@ public final class BoundParameters {
         }
     }
 
-    /** Only a parameter beside text or an undeclared attribute needs its own type, and one that may decide a division. */
+    /** Only a parameter beside text or an undeclared attribute needs its own type, and a number that stands by itself. */
     private void noteTime(int position, @Nullable Object source) {
-        SqlType expected = descriptions.get(position).type();
-        SqlType type = mayDecideDivision(descriptions.get(position), source)
-                ? SqlType.NUMBER
-                : expected == SqlType.ANY
-                                || expected == SqlType.STRING
-                                || (expected.stored() == AttributeType.N
-                                        && descriptions.get(position).attribute() == null)
-                        ? timeType(source)
-                        : null;
+        SqlType type = ownType(descriptions.get(position), source);
         if (type != times.get(position)) {
             Map<Integer, SqlType> changed = new HashMap<>(times);
             changed.compute(position, (key, before) -> type);
@@ -151,10 +143,35 @@ public final class BoundParameters {
         }
     }
 
-    private boolean mayDecideDivision(ParameterDescription use, @Nullable Object source) {
-        return hasWholeDivision
-                && use.attribute() == null
-                && (source instanceof BigDecimal || source instanceof Double || source instanceof Float);
+    private @Nullable SqlType ownType(ParameterDescription use, @Nullable Object source) {
+        SqlType expected = use.type();
+        if (source instanceof Number number) {
+            return numberType(use, number);
+        } else if (source instanceof byte[]) {
+            return followsPostgresql && expected == SqlType.STRING && use.attribute() == null ? SqlType.BINARY : null;
+        }
+        boolean mayBeTime = expected == SqlType.ANY
+                || expected == SqlType.STRING
+                || (expected.stored() == AttributeType.N && use.attribute() == null);
+        return mayBeTime ? timeType(source) : null;
+    }
+
+    /** A number that no column gives a type has that of its class. An operand of arithmetic counts as an integer anyway. */
+    private @Nullable SqlType numberType(ParameterDescription use, Number source) {
+        if (!followsPostgresql || use.attribute() != null || use.spreads()) {
+            return null;
+        } else if (source instanceof Double || source instanceof Float) {
+            return SqlType.DOUBLE;
+        } else if (source instanceof BigDecimal) {
+            return SqlType.NUMBER;
+        }
+        return use.type() != SqlType.ANY
+                ? null
+                : source instanceof Long
+                        ? SqlType.BIGINT
+                        : source instanceof Integer || source instanceof Short || source instanceof Byte
+                                ? SqlType.INTEGER
+                                : null;
     }
 
     private static @Nullable SqlType timeType(@Nullable Object source) {

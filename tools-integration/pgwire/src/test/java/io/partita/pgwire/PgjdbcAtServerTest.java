@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.pgwire.signin.Entrance;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +60,34 @@ class PgjdbcAtServerTest extends PgjdbcContract {
             assertThat(rows(row)).isEqualTo("1.5,[1, \"x\"],{\"k\": true},t,1.5");
             run(connection, "INSERT INTO items VALUE {'id': 'b', 'n': 'many'}");
             assertThat(run(connection, "SELECT n FROM items ORDER BY id")).isEqualTo("1.5/many");
+        }
+    }
+
+    @Test
+    void aTimestampIsComparedWithAnUndeclaredAttributeAsATime() throws SQLException {
+        try (Connection connection = connect("")) {
+            run(
+                    connection,
+                    "CREATE TABLE visits (id STRING PARTITION KEY)",
+                    "INSERT INTO visits VALUE {'id': 'early', 'at': '2026-03-01T01:00:00Z'}",
+                    "INSERT INTO visits VALUE {'id': 'late', 'at': '2026-03-01T02:00:00-05:00'}");
+            try (PreparedStatement delete = connection.prepareStatement("DELETE FROM visits WHERE at >= ?")) {
+                delete.setTimestamp(1, Timestamp.from(Instant.parse("2026-03-01T06:00:00Z")));
+                assertThat(delete.executeUpdate()).isOne();
+            }
+            assertThat(run(connection, "SELECT id FROM visits")).isEqualTo("early");
+        }
+    }
+
+    @Test
+    void aParameterHasItsDeclaredTypeInCastsAndArrays() throws SQLException {
+        try (Connection connection = connect("");
+                PreparedStatement query =
+                        connection.prepareStatement("SELECT x / 2, ?::int, ?::text FROM unnest(?) x")) {
+            query.setDouble(1, 2.5);
+            query.setBytes(2, new byte[] {65});
+            query.setArray(3, connection.createArrayOf("int4", new Object[] {7}));
+            assertThat(rows(query.executeQuery())).isEqualTo("3,2,\\x41");
         }
     }
 

@@ -30,12 +30,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a statement. Each has the type that the client declares, or else the one that its place expects. */
 final class StatementParameters {
     private static final Pattern QUANTIFIED = Pattern.compile("(?i)(?:ANY|SOME|ALL)\\s*+\\(\\s*+\\$(\\d{1,5})");
+    private static final Pattern TIME_OF_JDBC =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+)?[-+]\\d\\d(:\\d\\d)?");
 
     private final List<ParameterDescription> uses;
     private final boolean isOfWrite;
@@ -80,10 +83,12 @@ final class StatementParameters {
     private void tellPlanner(int index, SqlType type) {
         ParameterDescription use = uses.get(index);
         if (use.attribute() == null && (type == SqlType.NUMBER || type == SqlType.DOUBLE)) {
-            plannedTypes.put(index, SqlType.NUMBER);
+            plannedTypes.put(index, type);
         } else if ((use.type() == SqlType.ANY || use.type() == SqlType.STRING)
                 && (type == SqlType.DATE || type.isTimestamp())) {
             plannedTypes.put(index, type.general());
+        } else if (use.type() == SqlType.STRING && use.attribute() == null && type == SqlType.BINARY) {
+            plannedTypes.put(index, type);
         }
     }
 
@@ -95,7 +100,9 @@ final class StatementParameters {
             WireType type = types.get(i);
             if (use.attribute() == null
                     && !use.spreads()
-                    && (use.type() == SqlType.ANY || use.type() == SqlType.NUMBER)
+                    && (use.type() == SqlType.ANY
+                            || use.type() == SqlType.NUMBER
+                            || (use.type() == SqlType.LIST && type.isArray()))
                     && (type.isArray() || type.sqlType() != SqlType.STRING)) {
                 casts.put("$" + (i + 1), "CAST($" + (i + 1) + " AS " + type.base() + (type.isArray() ? "[])" : ")"));
             }
@@ -118,7 +125,7 @@ final class StatementParameters {
     }
 
     Map<Integer, SqlType> plannedTypes() {
-        return plannedTypes;
+        return Map.copyOf(plannedTypes);
     }
 
     void describe(Outbox out) {
@@ -151,9 +158,19 @@ final class StatementParameters {
                             "the parameters do not fit into the memory of a statement; send fewer at a time");
                 }
                 bound.set(i + 1, value, null);
+                noteTime(i, value);
             }
         }
         return bound == null ? List.of() : bound.snapshot(execution.options().maxIntermediateBytes());
+    }
+
+    /** PostgreSQL's JDBC driver declares no type for a time. Beside an attribute without one, only its spelling shows that it is no text. */
+    private void noteTime(int index, @Nullable AttributeValue value) {
+        ParameterDescription use = uses.get(index);
+        if (!declared.get(index) && use.type() == SqlType.ANY) {
+            Matcher time = TIME_OF_JDBC.matcher(value instanceof AttributeValue.StringValue text ? text.value() : "");
+            plannedTypes.compute(index, (same, old) -> time.matches() ? SqlType.TIMESTAMP : null);
+        }
     }
 
     private AttributeValue read(int index, byte[] bytes, boolean isBinary, ParameterValues values) throws SQLException {

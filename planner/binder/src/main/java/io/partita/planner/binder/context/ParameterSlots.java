@@ -1,5 +1,6 @@
 package io.partita.planner.binder.context;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
@@ -8,6 +9,7 @@ import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.implicit.IdleCast;
 import io.partita.planner.values.type.ParameterDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
@@ -33,15 +35,15 @@ public final class ParameterSlots {
         this(Map.of());
     }
 
-    /** @param times DATE or TIMESTAMP, for each parameter that the caller has bound as one; NUMBER for an operand that may have a fraction */
+    /** @param times DATE or TIMESTAMP, for each parameter that the caller has bound as one; the type of a number that no column gives one */
     public ParameterSlots(Map<Integer, SqlType> times) {
         this.times = times;
     }
 
-    /** Casts a parameter that was bound as a time, whose value is text, to its type. Returns other scalars unchanged. */
+    /** Casts a parameter that was bound as a time, whose value is text, or as bytes to its type. Returns other scalars unchanged. */
     public Scalar typed(Scalar value) {
         SqlType type = value instanceof Scalar.Argument argument ? times.get(argument.slot()) : null;
-        return type == null || type == SqlType.NUMBER
+        return type == null || type.stored() == AttributeType.N
                 ? value
                 : ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
     }
@@ -49,6 +51,16 @@ public final class ParameterSlots {
     /** The form of a parameter that is an operand of arithmetic. */
     public ValueForm form(int slot) {
         return times.containsKey(slot) ? ValueForm.NONE : ValueForm.INTEGER;
+    }
+
+    /** Gives a parameter that was bound as a number the type of that number. Returns any other one unchanged. */
+    public Scalar numbered(Scalar.Argument argument) {
+        SqlType type = times.get(argument.slot());
+        return type == null || type.stored() != AttributeType.N
+                ? argument
+                : new Scalar.Call(
+                        new IdleCast(type, type == SqlType.NUMBER ? ValueForm.decimal(0) : ValueForm.of(type)),
+                        List.of(argument));
     }
 
     /** The slot of a parameter. */

@@ -74,8 +74,7 @@ final class CastBinder {
             return vector(cast);
         }
         Scalar bound = castOperand(cast, type);
-        Scalar operand = types.asTextOfJson(
-                type == SqlType.STRING ? expressions.dialect().text(bound) : bound, type);
+        Scalar operand = types.asTextOfJson(type == SqlType.STRING ? text(bound) : bound, type);
         binding.parameters().expect(cast.operand(), type, null);
         suggestToOperand(cast);
         if (type == SqlType.JSON && !cast.lenient() && binding.has(Meaning.JSON_VALUES)) {
@@ -122,6 +121,16 @@ final class CastBinder {
                         ? new Scalar.Call(
                                 new IdleCast(SqlType.STRING, ValueForm.UUID), List.of(types.orIdle(converted)))
                         : types.orIdle(converted);
+    }
+
+    /** A parameter that was bound as a time or as bytes gets PostgreSQL's text of that type. */
+    private Scalar text(Scalar value) {
+        return expressions
+                .dialect()
+                .text(
+                        binding.has(Meaning.POSTGRESQL_TEXT)
+                                ? binding.parameters().typed(value)
+                                : value);
     }
 
     /** Whether a type is text that ignores its case, an address, or a time with a zone. */

@@ -224,10 +224,10 @@ public final class ExpressionBinder {
             Expression meant = orArray(path);
             return meant instanceof PathExpression ? path(path) : bind(meant);
         } else if (expression instanceof Expression.Parameter parameter) {
-            Scalar argument = binding.parameters().bind(parameter, false);
+            Scalar.Argument argument = binding.parameters().bind(parameter, false);
             int scale = parameter.declared().scale();
             return scale == 0
-                    ? argument
+                    ? binding.parameters().numbered(argument)
                     : new Scalar.Call(new IdleCast(SqlType.NUMBER, ValueForm.decimal(scale)), List.of(argument));
         } else if (expression instanceof Expression.MissingLiteral) {
             return new Scalar.Missing();
