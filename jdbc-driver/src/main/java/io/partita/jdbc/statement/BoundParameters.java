@@ -164,14 +164,11 @@ public final class BoundParameters {
             return SqlType.DOUBLE;
         } else if (source instanceof BigDecimal) {
             return SqlType.NUMBER;
+        } else if (use.type() != SqlType.ANY) {
+            return null;
         }
-        return use.type() != SqlType.ANY
-                ? null
-                : source instanceof Long
-                        ? SqlType.BIGINT
-                        : source instanceof Integer || source instanceof Short || source instanceof Byte
-                                ? SqlType.INTEGER
-                                : null;
+        boolean isInteger = source instanceof Integer || source instanceof Short || source instanceof Byte;
+        return isInteger ? SqlType.INTEGER : source instanceof Long ? SqlType.BIGINT : null;
     }
 
     private static @Nullable SqlType timeType(@Nullable Object source) {

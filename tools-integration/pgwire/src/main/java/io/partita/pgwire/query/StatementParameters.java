@@ -125,7 +125,7 @@ final class StatementParameters {
     }
 
     Map<Integer, SqlType> plannedTypes() {
-        return Map.copyOf(plannedTypes);
+        return plannedTypes;
     }
 
     void describe(Outbox out) {

@@ -103,10 +103,9 @@ final class CastBinder {
         if (hasOwnRules(cast.type().element().orElse(cast.type()))) {
             return types.texts().cast(cast, converted);
         }
-        if (cast.type()
-                        .element()
-                        .filter(element -> ColumnSpelling.typedText(element.name()) == TypedText.UUID)
-                        .isPresent()
+        TypedText ofElements = ColumnSpelling.typedText(
+                cast.type().element().map(TypeName::name).orElse(null));
+        if (ofElements == TypedText.UUID
                 && !cast.lenient()
                 && expressions.dialect().checksUuid(bound)) {
             return new Scalar.Call(
@@ -125,12 +124,9 @@ final class CastBinder {
 
     /** A parameter that was bound as a time or as bytes gets PostgreSQL's text of that type. */
     private Scalar text(Scalar value) {
-        return expressions
-                .dialect()
-                .text(
-                        binding.has(Meaning.POSTGRESQL_TEXT)
-                                ? binding.parameters().typed(value)
-                                : value);
+        Scalar typed =
+                binding.has(Meaning.POSTGRESQL_TEXT) ? binding.parameters().typed(value) : value;
+        return expressions.dialect().text(typed);
     }
 
     /** Whether a type is text that ignores its case, an address, or a time with a zone. */

@@ -240,7 +240,9 @@ public final class FunctionBinder {
                 return nullIfEqual(written, List.of(typed, operands.get(1)));
             }
         }
-        if (written.get(0) instanceof Expression.StringLiteral && binding.has(Meaning.STRICT_TYPES)) {
+        if (written.get(0) instanceof Expression.StringLiteral
+                && !(operands.get(0) instanceof Scalar.Call)
+                && binding.has(Meaning.STRICT_TYPES)) {
             // A quoted literal has the type of the other argument, and gives it to the result.
             expressions.strict().requireCommon(written, operands);
             Scalar typed = expressions.common().elements(operands).get(0);
