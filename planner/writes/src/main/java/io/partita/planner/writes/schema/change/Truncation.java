@@ -73,7 +73,11 @@ public final class Truncation {
         } while (options.startKey() != null);
     }
 
-    /** @throws QueryException if it cannot go on; the message says how many items are gone */
+    /**
+     * Removes all items of a table.
+     *
+     * @throws QueryException if it cannot go on; the message says how many items are gone
+     */
     public void truncate(String table) {
         try {
             // A stream and a history have to show each deletion.
