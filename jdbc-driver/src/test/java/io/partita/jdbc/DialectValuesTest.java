@@ -46,6 +46,8 @@ class DialectValuesTest {
         try (Connection connection = DriverManager.getConnection(URL);
                 PreparedStatement half = connection.prepareStatement("SELECT 7 / ?")) {
             half.setDouble(1, 2);
+            assertThat(row(half.executeQuery())).containsExactly(3.5);
+            half.setBigDecimal(1, new BigDecimal(2));
             assertThat(row(half.executeQuery())).containsExactly(new BigDecimal("3.5"));
             half.setInt(1, 2);
             assertThat(row(half.executeQuery())).containsExactly(3);
