@@ -157,7 +157,7 @@ public final class CommonType {
         Iterator<Scalar> chosen =
                 documents.expressions().matched().chosen(ofResults, results).iterator();
         places.forEach(place -> matched.set(place, chosen.next()));
-        ValueForm form = types.forms().of(new Scalar.Call(function, operands));
+        ValueForm form = places.isEmpty() ? ValueForm.NONE : types.forms().of(new Scalar.Call(function, operands));
         Binding binding = documents.expressions().binding();
         // The text of an array gets its spelling when it has been read as one.
         places.stream()

@@ -252,6 +252,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         if (call.function().symbol().equals("ARRAY_POSITIONS")) {
             return ValueForm.NONE.array(SqlType.INTEGER);
         } else if (call.function() instanceof LibraryFunction library
+                && !call.operands().isEmpty()
                 && library.signature().parameter(0).type().equals("STRING")) {
             return ValueForm.NONE.array(SqlType.STRING);
         }
