@@ -173,7 +173,9 @@ public final class ComparedOperands {
                 .anyMatch(each ->
                         !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));
         List<Scalar> operands = hasText
-                ? bound.stream().map(expressions.binding().parameters()::typed).toList()
+                ? expressions.stored().withTimes(written, bound, asksOrder).stream()
+                        .map(expressions.binding().parameters()::typed)
+                        .toList()
                 : bound;
         List<Side> sides = IntStream.range(0, operands.size())
                 .mapToObj(place -> side(written.get(place), operands.get(place)))

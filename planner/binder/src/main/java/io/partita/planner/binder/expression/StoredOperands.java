@@ -4,15 +4,19 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.bound.BoundRelation;
+import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.catalog.sample.SampledForms;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Coercion;
+import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.SourceName;
 import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.expression.UntypedText;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
@@ -150,6 +154,42 @@ final class StoredOperands {
             }
         }
         return converted;
+    }
+
+    /**
+     * Makes a time of each quoted timestamp whose text would compare wrongly with the sampled times beside it. A lookup in a key stays one
+     * of the text, because a tool names an item by it.
+     */
+    List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
+        List<Scalar> variable =
+                operands.stream().filter(each -> !each.isConstant()).toList();
+        Scalar subject = variable.size() == 1 && readsItems(variable.get(0)) ? variable.get(0) : null;
+        SqlTable table = subject == null ? null : documentTable(subject);
+        String attribute = table == null ? null : types.attribute(subject);
+        Binding binding = expressions.binding();
+        if (attribute == null
+                || !binding.options().dialect().isSql()
+                || (!asksOrder && table.isIndexed(attribute))
+                || (types.of(subject) != SqlType.ANY && types.of(subject) != SqlType.STRING)) {
+            return operands;
+        }
+        List<Scalar> typed = new ArrayList<>(operands);
+        for (int place = 0; place < operands.size(); place++) {
+            Scalar literal = operands.get(place);
+            if (written.get(place) instanceof Expression.StringLiteral
+                    && binding.literals().answer(known -> formOf(known.value(literal)) != null)) {
+                SampledForms sample = binding.catalog().samples().forms(table);
+                if (binding.literals()
+                        .answer(known -> sample.comparesWrongly(attribute, formOf(known.value(literal)), asksOrder))) {
+                    typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
+                }
+            }
+        }
+        return typed;
+    }
+
+    private static @Nullable AttributeValue formOf(@Nullable AttributeValue value) {
+        return value instanceof AttributeValue.StringValue ? TimeForm.exampleOf(value) : null;
     }
 
     private boolean isList(Scalar candidates) {

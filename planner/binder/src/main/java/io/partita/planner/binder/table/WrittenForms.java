@@ -2,8 +2,10 @@ package io.partita.planner.binder.table;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.catalog.column.ColumnConversion;
+import io.partita.planner.catalog.sample.SampledForms;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
@@ -15,7 +17,9 @@ import io.partita.planner.values.implicit.TypedColumn;
 import io.partita.planner.values.type.SqlType;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,21 +126,38 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
     /** The sampled forms of the declared timestamps in the primary key of a document table. */
     public Map<String, AttributeValue> ofKey() {
         Map<String, AttributeValue> examples = new HashMap<>();
-        if (!table.isSqlTable()
-                && table.entity() == null
-                && binding.options().dialect().isSql()) {
-            table.primaryKey().stream()
-                    .filter(table::isTimestamp)
-                    .forEach(name -> examples.compute(
-                            name,
-                            (same, none) ->
-                                    binding.catalog().samples().forms(table).exampleOfKey(name)));
-        }
+        timesOfKey(any -> false).forEach(name -> examples.compute(name, (same, none) -> sample().exampleOfKey(name)));
         return examples;
     }
 
+    /**
+     * The table with the forms of those timestamps in its primary key of which the sample shows several.
+     *
+     * @param getsTime whether the statement gives an attribute a value of such a type. Other text is a key by its bytes
+     */
+    public SqlTable withKeySpellings(Predicate<String> getsTime) {
+        Map<String, List<StringValue>> spellings = new HashMap<>();
+        timesOfKey(getsTime).forEach(name -> spellings.put(name, sample().spellingsOfKey(name)));
+        spellings.values().removeIf(List::isEmpty);
+        return table.withKeySpellings(spellings);
+    }
+
+    private List<String> timesOfKey(Predicate<String> getsTime) {
+        return table.isSqlTable()
+                        || table.entity() != null
+                        || !binding.options().dialect().isSql()
+                ? List.of()
+                : table.primaryKey().stream()
+                        .filter(getsTime.or(table::isTimestamp))
+                        .toList();
+    }
+
+    private SampledForms sample() {
+        return binding.catalog().samples().forms(table);
+    }
+
     private @Nullable AttributeValue sampled(String attribute) {
-        return binding.catalog().samples().forms(table).examples().get(attribute);
+        return sample().examples().get(attribute);
     }
 
     /** A time in a key has to have the length of the others. */

@@ -44,9 +44,16 @@ public final class EntityAdvice {
 
     /** For a new view. */
     public void ofRules() {
+        List<String> wrong = contradicted().toList();
         warn(
-                contradicted().toList(),
+                wrong,
                 "has a rule for %s that no sampled item follows, so reads by that key may find nothing; CHECK VIEW shows what it expects");
+        warn(
+                table.primaryKey().stream()
+                        .filter(key ->
+                                !wrong.contains(key) && members.stream().anyMatch(item -> expected(item, key) != null))
+                        .toList(),
+                "has a rule for %s that some sampled items break, so reads by that key miss them; CHECK VIEW lists them");
     }
 
     /** Refuses to remove a key from all members only because its rule reads an attribute that none of them has. */

@@ -71,6 +71,9 @@ public final class InsertBinder {
     private final ColumnRules rules;
     private final WrittenForms forms;
 
+    /** The attributes to which a row of the statement gives a timestamp. */
+    private final Set<String> givenTimes = new HashSet<>();
+
     public InsertBinder(Binding binding, Insert insert) {
         this(binding, insert, List.of());
     }
@@ -155,7 +158,7 @@ public final class InsertBinder {
             new EntityAdvice(binding, table).ofInsert(attributes());
         }
         WritePlan.Put put = new WritePlan.Put(
-                table,
+                keepsValues ? table : forms.withKeySpellings(givenTimes::contains),
                 items,
                 rules.keeping(any -> keepsValues).spelling(keepsValues ? Map.of() : forms.ofKey()),
                 keepsValues
@@ -315,13 +318,17 @@ public final class InsertBinder {
         map.entries().forEach(entry -> {
             Scalar value = values.bindValue(entry.value());
             operands.add(new Scalar.Constant(AttributeValue.of(entry.name())));
-            operands.add(forms.of(
-                    attributes.getOrDefault(entry.name(), entry.name()),
-                    value,
-                    values.types().of(value),
-                    false));
+            operands.add(inStoredForm(attributes.getOrDefault(entry.name(), entry.name()), value));
         });
         return new Scalar.Call(ScalarFunctions.MAP, operands);
+    }
+
+    private Scalar inStoredForm(String attribute, Scalar value) {
+        SqlType type = values.types().of(value);
+        if (type.isTimestamp()) {
+            givenTimes.add(attribute);
+        }
+        return forms.of(attribute, value, type, false);
     }
 
     private Scalar item(Expression value) {
@@ -383,7 +390,7 @@ public final class InsertBinder {
             Scalar formed =
                     insert.source() instanceof InsertValue && values.types().of(value) == SqlType.STRING
                             ? value
-                            : forms.of(name, value, values.types().of(value), false);
+                            : inStoredForm(name, value);
             operands.add(asShown(
                     name,
                     row.get(i),

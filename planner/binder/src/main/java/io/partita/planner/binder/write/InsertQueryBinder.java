@@ -161,13 +161,15 @@ final class InsertQueryBinder {
     }
 
     private WritePlan.Put each(List<String> attributes, List<ColumnDescription> columns, RowDefaults defaults) {
+        WrittenForms forms = new WrittenForms(binding, put.table());
         return new WritePlan.Put(
-                put.table(),
+                forms.withKeySpellings(name -> attributes.contains(name)
+                        && columns.get(attributes.indexOf(name)).type().isTimestamp()),
                 put.items(),
                 ColumnRules.ofCopies(put.table().definition(), attributes, columns)
                         .keeping(name -> attributes.contains(name)
                                 && isDeclaredAlike(columns.get(attributes.indexOf(name)), name))
-                        .spelling(new WrittenForms(binding, put.table()).ofKey()),
+                        .spelling(forms.ofKey()),
                 defaults,
                 put.conflict(),
                 put.target(),

@@ -2,10 +2,12 @@ package io.partita.planner.catalog.sample;
 
 import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.values.expression.TimeKeys;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.ExampleForm;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.type.ValueJson;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +37,7 @@ public final class SampledForms {
     private final Set<Map.Entry<String, AttributeValue>> padded = new HashSet<>();
 
     private final Map<String, AttributeValue> examples = new TreeMap<>();
+    private final Map<String, List<StringValue>> spellings = new HashMap<>();
     private final Set<String> withJson = new HashSet<>();
     private final Set<String> withOffsets = new HashSet<>();
 
@@ -46,12 +49,12 @@ public final class SampledForms {
             values.merge(name, Truth.isKnown(value) ? 1 : 0, Integer::sum);
             if (form != null) {
                 forms.computeIfAbsent(name, none -> new ArrayList<>()).add(form);
-                if (value instanceof AttributeValue.StringValue time
+                if (value instanceof StringValue time
                         && PADDED.matcher(time.value()).find()) {
                     padded.add(Map.entry(name, form));
                 }
             }
-            if (value instanceof AttributeValue.StringValue time
+            if (value instanceof StringValue time
                     && TimeKeys.hasSeconds(time.value())
                     && ForeignTimes.hasOffset(time.value())) {
                 withOffsets.add(name);
@@ -60,6 +63,13 @@ public final class SampledForms {
         forms.forEach((name, seen) -> {
             if (seen.stream().anyMatch(ExampleForm::isJson)) {
                 withJson.add(name);
+            }
+            List<StringValue> times = seen.stream()
+                    .filter(form -> form instanceof StringValue && !ExampleForm.isJson(form))
+                    .map(StringValue.class::cast)
+                    .toList();
+            if (times.size() >= AGREEMENT * values.get(name)) {
+                spellings.put(name, times.stream().distinct().toList());
             }
             seen.stream()
                     .collect(Collectors.groupingBy(
@@ -92,10 +102,41 @@ public final class SampledForms {
      * otherwise take its own times for those of a program that pads them.
      */
     public @Nullable AttributeValue exampleOfKey(String attribute) {
-        AttributeValue example = examples.get(attribute);
-        return example instanceof AttributeValue.StringValue time && !padded.contains(Map.entry(attribute, example))
-                ? AttributeValue.of(time.value().replaceFirst("(\\.0*)0", "$11"))
-                : example;
+        return examples.get(attribute) instanceof StringValue time ? ofKey(attribute, time) : examples.get(attribute);
+    }
+
+    /** Such an example for each spelling of a key. There are none unless the sample shows several. */
+    public List<StringValue> spellingsOfKey(String attribute) {
+        List<StringValue> forms = spellings.getOrDefault(attribute, List.of());
+        long count = forms.stream()
+                .map(form -> isPadded(attribute, form)
+                        ? form.value()
+                        : FRACTION.matcher(form.value()).replaceFirst(""))
+                .distinct()
+                .count();
+        return count < 2
+                ? List.of()
+                : forms.stream().map(form -> ofKey(attribute, form)).toList();
+    }
+
+    private StringValue ofKey(String attribute, StringValue form) {
+        return isPadded(attribute, form) ? form : new StringValue(form.value().replaceFirst("(\\.0*)0", "$11"));
+    }
+
+    private boolean isPadded(String attribute, StringValue form) {
+        return padded.contains(Map.entry(attribute, form));
+    }
+
+    /**
+     * Whether an attribute holds timestamps as text, with which the text of a time would compare wrongly.
+     *
+     * @param form the example of that time
+     * @param asksOrder whether the comparison asks which is less
+     */
+    public boolean comparesWrongly(String attribute, @Nullable AttributeValue form, boolean asksOrder) {
+        return form instanceof StringValue time
+                && spellings.getOrDefault(attribute, List.of()).stream()
+                        .anyMatch(stored -> asksOrder ? !TimeForm.sortAlike(stored, time) : !stored.equals(time));
     }
 
     /** The attributes of which a value is a timestamp with another offset than that of UTC. */

@@ -1,5 +1,6 @@
 package io.partita.planner.catalog.table;
 
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.syntax.Position;
@@ -10,6 +11,7 @@ import io.partita.planner.catalog.entity.Entity;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -32,7 +34,11 @@ public final class KeptRules {
     /** Null unless a statement writes the table through such a view. */
     private final @Nullable Entity entity;
 
+    /** The sampled forms of each timestamp in the primary key that has several. Only the table of a write has any. */
+    private final Map<String, List<StringValue>> keySpellings;
+
     private KeptRules(String obstacle) {
+        this.keySpellings = Map.of();
         this.entity = null;
         this.stored = TableRules.NONE;
         this.binding = () -> RowRules.NONE;
@@ -40,10 +46,15 @@ public final class KeptRules {
     }
 
     private KeptRules(TableRules stored, Supplier<RowRules> binding) {
-        this(stored, binding, null);
+        this(stored, binding, null, Map.of());
     }
 
-    private KeptRules(TableRules stored, Supplier<RowRules> binding, @Nullable Entity entity) {
+    private KeptRules(
+            TableRules stored,
+            Supplier<RowRules> binding,
+            @Nullable Entity entity,
+            Map<String, List<StringValue>> keySpellings) {
+        this.keySpellings = keySpellings;
         this.entity = entity;
         this.obstacle = null;
         this.stored = stored;
@@ -74,11 +85,19 @@ public final class KeptRules {
     }
 
     KeptRules with(Scalar.Call check) {
-        return new KeptRules(stored, () -> bound().with(check), entity);
+        return new KeptRules(stored, () -> bound().with(check), entity, keySpellings);
     }
 
     KeptRules through(Entity view) {
-        return new KeptRules(stored, this::bound, view);
+        return new KeptRules(stored, this::bound, view, Map.of());
+    }
+
+    KeptRules spelt(Map<String, List<StringValue>> spellings) {
+        return new KeptRules(stored, this::bound, null, spellings);
+    }
+
+    Map<String, List<StringValue>> keySpellings() {
+        return keySpellings;
     }
 
     @Nullable

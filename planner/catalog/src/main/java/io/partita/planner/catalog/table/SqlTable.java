@@ -1,6 +1,9 @@
 package io.partita.planner.catalog.table;
 
 import io.partita.engine.api.gate.ForeignTimes;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.Fence;
@@ -14,11 +17,16 @@ import io.partita.planner.catalog.constraint.TableConstraint;
 import io.partita.planner.catalog.constraint.TableIntent;
 import io.partita.planner.catalog.constraint.TableRules;
 import io.partita.planner.catalog.entity.Entity;
+import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import io.partita.planner.values.type.ValueOrigin;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +100,37 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return new SqlTable(description, columns, collections, kept.with(check));
     }
 
-    /** That view, or null. */
+    /** This table as a statement writes it whose sample shows several spellings for some timestamps of the primary key. */
+    public SqlTable withKeySpellings(Map<String, List<StringValue>> examples) {
+        return examples.isEmpty() ? this : new SqlTable(description, columns, collections, kept.spelt(examples));
+    }
+
+    /** Whether the row of a write may be stored under another primary key, which has the same time in another form. */
+    public boolean hasSeveralKeys() {
+        return entity() == null ? !kept.keySpellings().isEmpty() : entity().hasSeveralKeys();
+    }
+
+    /** The items of a row under those other keys. */
+    public List<Item> underOtherKeys(Item row, Arguments arguments) {
+        if (entity() != null) {
+            return entity().underOtherKeys(row, arguments);
+        }
+        List<Item> all = new ArrayList<>(List.of(row));
+        kept.keySpellings().forEach((name, examples) -> {
+            if (row.get(name) instanceof StringValue time) {
+                for (Item spelt : List.copyOf(all)) {
+                    TimeForm.inOtherForms(time, examples, arguments).forEach(other -> {
+                        Map<String, AttributeValue> attributes = new HashMap<>(spelt.attributes());
+                        attributes.put(name, other);
+                        all.add(Item.of(attributes));
+                    });
+                }
+            }
+        });
+        return all.subList(1, all.size());
+    }
+
+    /** The view of {@link #through}, or null. */
     public @Nullable Entity entity() {
         return kept.entity();
     }

@@ -138,7 +138,7 @@ public final class TimeForm {
     }
 
     /** The first moment of the year 2020 in the form of a stored time; null for any other value. */
-    static @Nullable AttributeValue exampleOf(AttributeValue value) {
+    public static @Nullable AttributeValue exampleOf(AttributeValue value) {
         if (value instanceof NumberValue number) {
             long seconds = number.value()
                     .movePointLeft(Moments.isMilliseconds(number.value()) ? 3 : 0)
@@ -205,6 +205,24 @@ public final class TimeForm {
                                 == INSTANT.matcher(example.value()).matches()
                 ? likeExample(time, example, false, "", arguments)
                 : time;
+    }
+
+    /** The other texts that a timestamp has in the forms of some examples. */
+    public static List<AttributeValue> inOtherForms(StringValue time, List<StringValue> examples, Arguments arguments) {
+        return examples.stream()
+                .filter(any -> isTime(time))
+                .map(example -> likeExample(time, example, false, "", arguments))
+                .filter(other -> !other.equals(time))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether times in the forms of two examples sort as their texts do. Beside a local time, only the digits of an instant count. */
+    public static boolean sortAlike(StringValue one, StringValue other) {
+        return one.equals(other)
+                || (one.value().contains("T") == other.value().contains("T")
+                        && (LOCAL.matcher(one.value()).matches()
+                                || LOCAL.matcher(other.value()).matches()));
     }
 
     /** Returns an instant as a local time if it replaces one, because the application may be unable to read a zone. */

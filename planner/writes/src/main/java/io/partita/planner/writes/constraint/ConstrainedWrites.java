@@ -81,9 +81,10 @@ public final class ConstrainedWrites implements StatementRules {
         Item keyed = changed;
         if (table.entity() != null) {
             keyed = table.entity().update(changed, Watched.assigned(update), arguments);
-            if (before != null && table.entity().hasSeveralKeys()) {
+            if (before != null && table.hasSeveralKeys()) {
                 keyed = TimeSpellings.underKeyOf(before, keyed, table, arguments);
             }
+            WriteKeys.requireIndexTypes(table, keyed);
             table.entity().warnIfHidden(keyed, arguments);
         }
         WriteKeys.require(table, keyed);

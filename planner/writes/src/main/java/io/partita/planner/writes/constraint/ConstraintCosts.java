@@ -33,7 +33,7 @@ public final class ConstraintCosts {
         }
         if ((write.inserts() || Watched.movesRows(write)) && Watched.comparesTimes(write)) {
             costs.add(TableKeys.keyName(table.definition())
-                    + (TimeSpellings.hasSeveralForms(table)
+                    + (table.hasSeveralKeys()
                             ? ": a check for the same time in its other forms"
                             : ": a check for the same time as a local time or an instant"));
         }

@@ -34,6 +34,7 @@ final class Enforcement {
     private final TimeSpellings spellings;
     private final Arguments arguments;
     private final boolean takesValuesAtOnce;
+    private final boolean failsOnDuplicates;
     private final boolean checksColumns;
     private final Execution execution;
 
@@ -66,6 +67,7 @@ final class Enforcement {
             long write) {
         this.table = written.table();
         this.target = written.conflicts();
+        this.failsOnDuplicates = written.failsOnDuplicates();
         this.checksColumns = written.checksColumns();
         this.items = items;
         this.arguments = context.arguments();
@@ -129,7 +131,14 @@ final class Enforcement {
             return request;
         }
         Item row = spellings.withUniqueValues(table, spellings.withKey(table, put.item()), column -> true);
-        return new WriteRequest.Put(put.table(), row, put.options());
+        WriteRequest spelt = new WriteRequest.Put(put.table(), row, put.options());
+        if (failsOnDuplicates
+                && table.hasSeveralKeys()
+                && !RowWrites.key(table, spelt).equals(RowWrites.key(table, put))) {
+            // Only here is the spelling of the stored key known.
+            throw WriteKeys.duplicate(table, row);
+        }
+        return spelt;
     }
 
     /** ON CONFLICT sees the unique values of the rows before, and finds a conflict as a failed condition with the row that it met. */

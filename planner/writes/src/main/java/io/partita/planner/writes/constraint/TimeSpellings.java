@@ -92,25 +92,20 @@ final class TimeSpellings {
         }
     }
 
-    /** Whether a table is written through an entity view whose primary key has a time in several forms. */
-    static boolean hasSeveralForms(SqlTable table) {
-        return table.entity() != null && table.entity().hasSeveralKeys();
-    }
-
     /** The other items that may hold the row with this key. */
     static List<ItemId> otherPlaces(SqlTable table, Item row, Arguments arguments) {
-        if (hasSeveralForms(table)) {
-            return table.entity().underOtherKeys(row, arguments).stream()
+        if (table.hasSeveralKeys()) {
+            return table.underOtherKeys(row, arguments).stream()
                     .map(other -> placeOf(table, other))
                     .toList();
         }
         return MixedTimes.areInKeyOf(table) ? UniqueKey.primary(table).otherPlaces(row, arguments) : List.of();
     }
 
-    /** An updated row of an entity under its former key, if its new one differs only in the form of a time. */
+    /** An updated row under its former key, if its new one differs only in the form of a time. */
     static Item underKeyOf(Item former, Item row, SqlTable table, Arguments arguments) {
         WriteKeys.require(table, row);
-        return table.entity().underOtherKeys(row, arguments).stream()
+        return table.underOtherKeys(row, arguments).stream()
                 .filter(other -> placeOf(table, other).equals(placeOf(table, former)))
                 .findFirst()
                 .orElse(row);
@@ -123,8 +118,7 @@ final class TimeSpellings {
     /** The row in the form that the application has given to its key. A row that is new keeps the first form. */
     private Item inStoredForm(SqlTable table, Item row) {
         KeyValidation.check(table.definition().key(), placeOf(table, row).key());
-        List<Item> others =
-                items.read(placeOf(table, row)) == null ? table.entity().underOtherKeys(row, arguments) : List.of();
+        List<Item> others = items.read(placeOf(table, row)) == null ? table.underOtherKeys(row, arguments) : List.of();
         for (Item other : others) {
             if (items.read(placeOf(table, other)) != null) {
                 return table.rowRules().complete(other);
@@ -145,7 +139,7 @@ final class TimeSpellings {
 
     /** A new or moved row with the key of the stored row that it equals, or else with a free key. */
     Item withKey(SqlTable table, Item row) {
-        if (hasSeveralForms(table)) {
+        if (table.hasSeveralKeys()) {
             return inStoredForm(table, row);
         } else if (!MixedTimes.areInKeyOf(table)) {
             return row;

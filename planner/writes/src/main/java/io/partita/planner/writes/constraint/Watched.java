@@ -160,7 +160,7 @@ final class Watched {
 
     /** Whether a new key has to be looked for in other spellings. PartiQL has no rules of columns, and compares text. */
     static boolean comparesTimes(WritePlan write) {
-        return (MixedTimes.areInKeyOf(write.table()) || TimeSpellings.hasSeveralForms(write.table()))
+        return (MixedTimes.areInKeyOf(write.table()) || write.table().hasSeveralKeys())
                 && !(write instanceof WritePlan.Put put && put.columns() == null);
     }
 

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.catalog.table.SqlTable;
@@ -15,6 +16,7 @@ import io.partita.planner.values.error.BrokenConstraint;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.ScalarText;
+import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.row.Hidden;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -47,6 +49,31 @@ public final class WriteKeys {
                                 + (value == null ? "none" : "NULL"));
             } else if (value.type() != attribute.type()) {
                 throw KeyValues.wrongType(attribute, value);
+            }
+        }
+    }
+
+    /**
+     * Requires that the index keys which the rules of a view have made fit their indexes. The store would name neither the item nor the rule.
+     *
+     * @throws QueryException TYPE_MISMATCH
+     */
+    public static void requireIndexTypes(SqlTable table, Item item) {
+        for (IndexDefinition index : table.definition().indexes()) {
+            for (KeyAttribute key : index.key().attributes()) {
+                AttributeValue value = item.get(key.name());
+                if (Truth.isKnown(value)
+                        && value.type() != key.type()
+                        && table.entity().makes(key.name())) {
+                    throw new QueryException(
+                            QueryErrorCode.TYPE_MISMATCH,
+                            "the index \"" + index.name() + "\" needs a "
+                                    + key.type().words() + " in \"" + key.name()
+                                    + "\", but the rule of the view "
+                                    + table.entity().rules().view() + " gives "
+                                    + ScalarText.of(value) + " for the item " + ofRow(table, item)
+                                    + "; correct the value, or convert it in the rule with CAST");
+                }
             }
         }
     }

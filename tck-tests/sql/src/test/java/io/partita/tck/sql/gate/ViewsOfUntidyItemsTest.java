@@ -90,6 +90,23 @@ class ViewsOfUntidyItemsTest {
     }
 
     @Test
+    void aDuplicateNamesTheKeyThatIsStored() {
+        assertThat(clients.sql("INSERT INTO orders VALUES ('u', '2026-03-01T10:00:00Z', 7)"))
+                .contains("'ORDER#2026-03-01T12:00:00+02:00'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE ranked SET score = 'high' WHERE id = '2'", "REPAIR VIEW ranked"})
+    void aKeyOfTheWrongTypeNamesItsItem(String statement) {
+        clients.run(
+                "CREATE TABLE tasks (id STRING PARTITION KEY, GLOBAL INDEX by_g (g NUMBER PARTITION KEY))",
+                "INSERT INTO tasks VALUE {'id': '2', 'score': 'low'}",
+                "CREATE VIEW ranked AS SELECT id, score FROM tasks WITH RULES (g = score)");
+
+        assertThat(clients.sql(statement)).contains("\"by_g\"", "id = '2'", "CAST");
+    }
+
+    @Test
     void aNewRowGetsTheFirstForm() {
         clients.run("INSERT INTO orders VALUES ('u', '2026-03-02T00:00:00Z', 3)");
 
