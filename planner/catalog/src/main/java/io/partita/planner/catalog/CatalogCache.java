@@ -440,6 +440,7 @@ final class CatalogCache {
             tables.remove(table);
             timesToLive.remove(table);
             rights.remove(table);
+            written.remove(table);
             forgetSamples(table);
             views.forget();
         });

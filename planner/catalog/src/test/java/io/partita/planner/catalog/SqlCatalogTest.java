@@ -166,6 +166,19 @@ class SqlCatalogTest {
     }
 
     @Test
+    void countsNoWritesOfAFormerTableOfTheSameName() {
+        bench.catalog().table("items");
+        bench.catalog().wrote("items", 199);
+        bench.catalog().invalidate("items");
+        bench.catalog().table("items");
+        int before = described().size();
+
+        bench.catalog().wrote("items", 199);
+
+        assertThat(described()).hasSize(before);
+    }
+
+    @Test
     void goesOnWhenNobodyRefreshesAnyMore() {
         SqlCatalog catalog = new SqlCatalog(bench.store(), bench.clock(), task -> {
             throw new RejectedExecutionException();
