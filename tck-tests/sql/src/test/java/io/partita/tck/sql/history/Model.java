@@ -94,7 +94,10 @@ final class Model {
 
     String setUniqueNotes(String name, boolean areUnique) {
         Table table = tables.get(name);
-        if (areUnique
+        if (areUnique == table.hasUniqueNotes()) {
+            // No read shows whether a backup was taken before a constraint or after it.
+            return areUnique ? "!42000" : "!42704";
+        } else if (areUnique
                 && table.rows().values().stream().map(Row::note).distinct().count()
                         < table.rows().size()) {
             return DUPLICATE;

@@ -6,6 +6,8 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.endpoint.Patience;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.RemoteItemStoreProvider;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -36,6 +40,7 @@ final class World implements AutoCloseable {
     private final Kind kind;
     private final AtomicLong nanos = new AtomicLong();
     private final List<Client> clients = new ArrayList<>();
+    private final Map<String, ItemStore> lockOwners = new ConcurrentHashMap<>();
     private final Closeable endpoint;
     private final ItemStore store;
     private final String address;
@@ -85,7 +90,7 @@ final class World implements AutoCloseable {
         // Each pause takes longer than it was asked to, which spares the polls of a whole lease.
         int slowness = kind == Kind.SERVER ? 100 : 500;
         Client client = new Client(
-                kind == Kind.SERVER ? remote : new OneAtATime(remote),
+                kind == Kind.SERVER ? new OutlastingLocks(remote) : new OneAtATime(remote),
                 () -> start.plusNanos(nanos.get()),
                 pause -> pass(pause.toMillis() < 100 ? pause.multipliedBy(slowness) : pause));
         clients.add(client);
@@ -120,6 +125,26 @@ final class World implements AutoCloseable {
     /** The names of all tables, also of those that SQL hides. */
     List<String> tables() {
         return store.listTables();
+    }
+
+    /** The server counts the leases of locks in real time. A client waits only for one that is paused, so its wait ends those leases at once. */
+    private final class OutlastingLocks extends ForwardingStore {
+        OutlastingLocks(ItemStore server) {
+            super(server);
+        }
+
+        @Override
+        public LockAnswer lock(LockRequest request) {
+            lockOwners.putIfAbsent(request.owner(), this);
+            if (request.step() == LockRequest.Step.AWAIT) {
+                lockOwners.forEach((owner, client) -> {
+                    if (!client.equals(this)) {
+                        store.lock(new LockRequest(LockRequest.Step.END, owner, List.of(), List.of()));
+                    }
+                });
+            }
+            return super.lock(request);
+        }
     }
 
     /** Sends one request at a time, so that a paused request pauses the whole client. */
