@@ -455,6 +455,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.ROLE_ARN);
     }
 
+    public void setRoleExternalId(@Nullable String value) {
+        put(properties, ConnectionProperty.ROLE_EXTERNAL_ID, value);
+    }
+
+    public String getRoleExternalId() {
+        return get(ConnectionProperty.ROLE_EXTERNAL_ID);
+    }
+
+    public void setRoleSessionName(@Nullable String value) {
+        put(properties, ConnectionProperty.ROLE_SESSION_NAME, value);
+    }
+
+    public String getRoleSessionName() {
+        return get(ConnectionProperty.ROLE_SESSION_NAME);
+    }
+
     public void setCredentialChain(@Nullable String value) {
         put(properties, ConnectionProperty.CREDENTIAL_CHAIN, value);
     }

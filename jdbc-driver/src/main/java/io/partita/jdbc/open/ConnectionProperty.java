@@ -269,6 +269,12 @@ public enum ConnectionProperty {
             "Where to look for credentials without user or profile: local is system properties, environment and default"
                     + " profile; full is the whole chain of the AWS SDK; auto is full for dynamodb://, else nowhere."),
     ROLE_ARN("roleArn", "", Allowed.ANY_TEXT, "The role to take on at Amazon, with the credentials that are given."),
+    ROLE_EXTERNAL_ID("roleExternalId", "", Allowed.ANY_TEXT, "The external id that the owner of the role demands."),
+    ROLE_SESSION_NAME(
+            "roleSessionName",
+            "",
+            Allowed.ANY_TEXT,
+            "The name of the role's session in Amazon's logs. Without it, the name is partita."),
     MFA_CODE(
             "mfaCode",
             "",

@@ -154,12 +154,17 @@ final class EndpointTargets {
             credentials = new Credentials.Profile(profile);
         }
         String role = settings.text(ConnectionProperty.ROLE_ARN);
-        if (role.isEmpty()) {
+        String externalId = settings.text(ConnectionProperty.ROLE_EXTERNAL_ID);
+        String sessionName = settings.text(ConnectionProperty.ROLE_SESSION_NAME);
+        if (role.isEmpty() && !(externalId + sessionName).isEmpty()) {
+            throw refused(
+                    "roleExternalId and roleSessionName need roleArn; a profile has external_id and role_session_name");
+        } else if (role.isEmpty()) {
             return credentials;
         } else if (credentials instanceof Credentials.Anonymous) {
             throw refused("roleArn needs credentials that may assume the role; give user and password, or a profile");
         }
-        return new Credentials.Role(role, credentials);
+        return new Credentials.Role(role, credentials, externalId, sessionName.isEmpty() ? "partita" : sessionName);
     }
 
     private static Credentials withCode(Credentials source, ConnectionSettings settings) throws SQLException {

@@ -11,10 +11,12 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -40,7 +42,9 @@ class CredentialsTest {
             "aws.disableEc2Metadata",
             "aws.ec2MetadataServiceEndpoint",
             "aws.defaultsMode",
-            "aws.endpointUrlSts");
+            "aws.endpointUrlSts",
+            "aws.endpointUrlSso",
+            "user.home");
 
     private static final String NOT_GRANTED =
             "<ErrorResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\"><Error><Type>Sender</Type>"
@@ -260,6 +264,64 @@ class CredentialsTest {
         assertThat(refused(properties("profile", "no-session")).message()).contains("sso-session");
     }
 
+    @Test
+    void aLoginOfSingleSignOnWorksUntilItExpiresAndAgainAfterTheNextOne() throws Exception {
+        write("aws.configFile", """
+        [profile work]
+        sso_session = company
+        sso_account_id = 000000000000
+        sso_role_name = reader
+
+        [sso-session company]
+        sso_region = eu-west-1
+        sso_start_url = https://example.com/start
+        """);
+        HttpServer portal = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        portal.createContext("/", exchange -> {
+            boolean isSignedIn = "valid".equals(exchange.getRequestHeaders().getFirst("x-amz-sso_bearer_token"));
+            byte[] answer = (isSignedIn
+                            ? "{'roleCredentials': {'accessKeyId': '%s', 'secretAccessKey': '%s', 'sessionToken': '%s', 'expiration': %d}}"
+                                    .formatted(
+                                            server.session().id(),
+                                            server.session().secret(),
+                                            token(),
+                                            4_102_444_800_000L)
+                            : "{'__type': 'UnauthorizedException', 'message': 'Session token not found or invalid'}")
+                    .replace('\'', '"')
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(isSignedIn ? 200 : 401, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        portal.start();
+        System.setProperty(
+                "aws.endpointUrlSso", "http://127.0.0.1:" + portal.getAddress().getPort());
+        System.setProperty("user.home", directory.toString());
+        try {
+            logIn("valid", "2001-01-01T00:00:00Z");
+            assertThat(refused(properties("profile", "work")).message()).contains("aws sso login --profile work");
+            logIn("revoked", "2100-01-01T00:00:00Z");
+            Refusal revoked = refused(properties("profile", "work"));
+            assertThat(revoked.state()).isEqualTo("28000");
+            assertThat(revoked.message())
+                    .contains("aws sso login --profile work")
+                    .doesNotContain("revoked");
+            logIn("valid", "2100-01-01T00:00:00Z");
+            works(properties("profile", "work"));
+        } finally {
+            portal.stop(0);
+        }
+    }
+
+    /** Writes the file that the AWS command line leaves after a login to the session "company". */
+    private static void logIn(String token, String end) throws Exception {
+        Path cache = Files.createDirectories(directory.resolve(".aws/sso/cache"));
+        String name = HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-1").digest("company".getBytes(StandardCharsets.UTF_8)));
+        Files.writeString(
+                cache.resolve(name + ".json"), "{\"accessToken\": \"" + token + "\", \"expiresAt\": \"" + end + "\"}");
+    }
+
     /** Starts a service that grants the requests which contain a text, and makes the SDK ask it. */
     private HttpServer grants(String wanted, List<String> asked) throws IOException {
         HttpServer grants = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -323,7 +385,25 @@ class CredentialsTest {
             String[] source = {"user", "source", "password", "of-the-source"};
             works(properties(source[0], source[1], source[2], source[3], "roleArn", "arn:aws:iam::1:role/reader"));
             assertThat(asked).hasSize(1);
-            assertThat(asked.get(0)).contains("Action=AssumeRole").contains("RoleSessionName=partita");
+            assertThat(asked.get(0))
+                    .contains("Action=AssumeRole")
+                    .contains("RoleSessionName=partita")
+                    .doesNotContain("ExternalId");
+            works(properties(
+                    source[0],
+                    source[1],
+                    source[2],
+                    source[3],
+                    "roleArn",
+                    "arn:aws:iam::1:role/reader",
+                    "roleExternalId",
+                    "agreed",
+                    "roleSessionName",
+                    "ann"));
+            assertThat(asked.get(1)).contains("ExternalId=agreed", "RoleSessionName=ann");
+            assertThat(refused(properties(source[0], source[1], source[2], source[3], "roleExternalId", "agreed"))
+                            .message())
+                    .contains("need roleArn");
             Refusal refusal =
                     refused(properties(source[0], source[1], source[2], source[3], "roleArn", "arn:aws:iam::1:role/x"));
             assertThat(refusal.state()).startsWith("28");

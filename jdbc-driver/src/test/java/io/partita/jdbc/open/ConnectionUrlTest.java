@@ -83,7 +83,7 @@ class ConnectionUrlTest {
         Credentials key = new Credentials.AccessKey("id", new Secret("hidden&"), new Secret("t"));
         assertThat(options)
                 .isEqualTo(new EndpointOptions(
-                        new Credentials.Role("arn:aws:iam::1:role/r", key),
+                        new Credentials.Role("arn:aws:iam::1:role/r", key, "", "partita"),
                         "eu-west-1",
                         new Transport(
                                 new Transport.Tls(Path.of("/ca.pem"), new Secret("hidden"), false),

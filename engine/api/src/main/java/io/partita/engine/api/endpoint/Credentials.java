@@ -28,8 +28,10 @@ public sealed interface Credentials {
      *
      * @param arn of the role
      * @param source who takes it on
+     * @param externalId which the role's owner may demand; empty for none
+     * @param sessionName by which Amazon's logs name the caller
      */
-    record Role(String arn, Credentials source) implements Credentials {}
+    record Role(String arn, Credentials source, String externalId, String sessionName) implements Credentials {}
 
     /**
      * A session that a second factor opens.

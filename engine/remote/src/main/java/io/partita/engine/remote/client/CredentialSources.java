@@ -2,6 +2,8 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.remote.error.NoCredentials;
+import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -12,10 +14,12 @@ import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsPro
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
+import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
 
 /** Where the SDK takes credentials from. */
 final class CredentialSources {
@@ -28,7 +32,29 @@ final class CredentialSources {
     static AwsCredentialsProvider of(Credentials credentials, Region region, SdkHttpClient http) {
         return credentials instanceof Credentials.WithCode coded
                 ? new SecondFactor(coded, source -> grants(source, region, http))
-                : SecondFactor.advising(credentials, withoutCode(credentials, region, http));
+                : advising(credentials, withoutCode(credentials, region, http));
+    }
+
+    /** Names the cure if a profile gives no credentials because it needs a code or a login. */
+    private static AwsCredentialsProvider advising(Credentials credentials, AwsCredentialsProvider provider) {
+        Map<String, String> profile = SecondFactor.profile(credentials);
+        String cure;
+        if (profile.containsKey(SecondFactor.SERIAL)) {
+            cure = "the profile has an mfa_serial, so give the present code of that device as the property mfaCode";
+        } else if (profile.containsKey("sso_account_id")) {
+            cure = "the login of the profile is missing or has expired; run aws sso login"
+                    + (credentials instanceof Credentials.Profile named ? " --profile " + named.name() : "")
+                    + ", and repeat the statement";
+        } else {
+            return provider;
+        }
+        return () -> {
+            try {
+                return provider.resolveCredentials();
+            } catch (SdkException refused) {
+                throw new NoCredentials(cure + " (" + refused.getMessage() + ")", refused);
+            }
+        };
     }
 
     private static StsClient grants(Credentials source, Region region, SdkHttpClient http) {
@@ -58,11 +84,16 @@ final class CredentialSources {
                     "the role " + role.arn(),
                     StsAssumeRoleCredentialsProvider.builder()
                             .stsClient(grants(role.source(), region, http))
-                            .refreshRequest(
-                                    request -> request.roleArn(role.arn()).roleSessionName("partita"))
+                            .refreshRequest(request -> asked(request, role))
                             .build());
         }
         return AnonymousCredentialsProvider.create();
+    }
+
+    static AssumeRoleRequest.Builder asked(AssumeRoleRequest.Builder request, Credentials.Role role) {
+        return request.roleArn(role.arn())
+                .roleSessionName(role.sessionName())
+                .externalId(role.externalId().isEmpty() ? null : role.externalId());
     }
 
     private static AwsCredentialsProvider accessKey(Credentials.AccessKey key) {

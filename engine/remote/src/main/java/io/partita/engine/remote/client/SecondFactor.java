@@ -11,7 +11,6 @@ import java.util.function.Function;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
@@ -21,30 +20,13 @@ import software.amazon.awssdk.services.sts.model.StsException;
 /** Trades the code of an MFA device for temporary credentials, which the SDK does not do for a profile. */
 record SecondFactor(Credentials.WithCode coded, Function<Credentials, StsClient> grants)
         implements AwsCredentialsProvider {
-    private static final String SERIAL = "mfa_serial";
+    static final String SERIAL = "mfa_serial";
 
     /** A code works once, so all connections of this process that have it share its session. */
     private static final Map<Credentials.WithCode, AwsSessionCredentials> SESSIONS = new ConcurrentHashMap<>();
 
-    /** Names the cure if a profile's role is refused for the lack of a code. */
-    static AwsCredentialsProvider advising(Credentials credentials, AwsCredentialsProvider provider) {
-        if (!profile(credentials).containsKey(SERIAL)) {
-            return provider;
-        }
-        return () -> {
-            try {
-                return provider.resolveCredentials();
-            } catch (SdkException refused) {
-                throw new NoCredentials(
-                        "the profile has an mfa_serial, so give the present code of that device as the property mfaCode ("
-                                + refused.getMessage() + ")",
-                        refused);
-            }
-        };
-    }
-
     /** The settings of the profile behind some credentials; none if there is no such profile. */
-    private static Map<String, String> profile(Credentials credentials) {
+    static Map<String, String> profile(Credentials credentials) {
         if (credentials instanceof Credentials.AccessKey
                 || credentials instanceof Credentials.Anonymous
                 || credentials instanceof Credentials.Role) {
@@ -81,7 +63,13 @@ record SecondFactor(Credentials.WithCode coded, Function<Credentials, StsClient>
             throw new NoCredentials(
                     "mfaCode needs its device: give the property mfaSerial, or a profile with an mfa_serial", null);
         }
-        String arn = coded.source() instanceof Credentials.Role role ? role.arn() : profile.get("role_arn");
+        Credentials.Role wanted = coded.source() instanceof Credentials.Role role
+                ? role
+                : new Credentials.Role(
+                        profile.getOrDefault("role_arn", ""),
+                        user,
+                        profile.getOrDefault("external_id", ""),
+                        profile.getOrDefault("role_session_name", "partita"));
         Integer seconds = Optional.ofNullable(profile.get("duration_seconds"))
                 .filter(text -> text.matches("\\d{1,6}"))
                 .map(Integer::valueOf)
@@ -90,14 +78,12 @@ record SecondFactor(Credentials.WithCode coded, Function<Credentials, StsClient>
                 profile.containsKey("source_profile")
                         ? new Credentials.Profile(profile.get("source_profile"))
                         : user)) {
-            var granted = arn == null
+            var granted = wanted.arn().isEmpty()
                     ? service.getSessionToken(request -> request.serialNumber(serial)
                                     .tokenCode(coded.code().value())
                                     .durationSeconds(seconds))
                             .credentials()
-                    : service.assumeRole(request -> request.roleArn(arn)
-                                    .roleSessionName(profile.getOrDefault("role_session_name", "partita"))
-                                    .externalId(profile.get("external_id"))
+                    : service.assumeRole(request -> CredentialSources.asked(request, wanted)
                                     .serialNumber(serial)
                                     .tokenCode(coded.code().value())
                                     .durationSeconds(seconds))
