@@ -451,6 +451,27 @@ abstract class PgjdbcContract {
     }
 
     @Test
+    void theContextOfAFailedCopyNamesItsLine() throws Exception {
+        CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+
+        assertThatThrownBy(() -> copy.copyIn("COPY notes (id) FROM STDIN", new StringReader("71\nx\n72\n")))
+                .isInstanceOfSatisfying(
+                        PSQLException.class,
+                        error -> assertThat(error.getServerErrorMessage().getWhere())
+                                .startsWith("COPY notes, line 2"));
+    }
+
+    @Test
+    void anAggregateOrdersASubqueryAndKeywordsHaveTheirKind() {
+        assertThat(run(
+                        connection,
+                        "SELECT array_agg((SELECT n + 1) ORDER BY n DESC)::text FROM generate_series(1, 2) g (n)"))
+                .contains("{3,2}");
+        assertThat(run(connection, "SELECT catdesc FROM pg_get_keywords() WHERE word = 'select' AND catcode = 'R'"))
+                .contains("reserved");
+    }
+
+    @Test
     void aBinaryCopyHasTheBytesOfPostgresqlAndRefusesOthers() throws Exception {
         String header = "5047434f50590aff0d0a000000000000000000";
         String start = header + "00010000000400000007";

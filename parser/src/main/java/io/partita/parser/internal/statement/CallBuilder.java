@@ -96,7 +96,7 @@ final class CallBuilder {
 
     private List<Expression> arguments(PartitaParser.ArgumentsContext context) {
         if (context.query() != null) {
-            return List.of(onlyQuery(context.query()));
+            return List.of(subquery(context.query(), true));
         }
         return context.argumentList().expression().stream()
                 .map(this::expression)
@@ -105,9 +105,14 @@ final class CallBuilder {
 
     /** The query of {@code f((SELECT 1))}: the outer parenthesis is the call's, the inner one the subquery's. */
     ScalarSubquery onlyQuery(PartitaParser.QueryContext context) {
+        return subquery(context, false);
+    }
+
+    /** In {@code f((SELECT 1) ORDER BY n)}, the grammar gives the query an order that is the call's. */
+    private ScalarSubquery subquery(PartitaParser.QueryContext context, boolean mayHaveOrder) {
         Query query = builders.queries().query(context);
         boolean wrapped = query.with().isEmpty()
-                && query.orderBy().isEmpty()
+                && (mayHaveOrder || query.orderBy().isEmpty())
                 && query.limit().isEmpty()
                 && query.offset().isEmpty();
         if (wrapped && query.body() instanceof Nested nested) {
@@ -118,15 +123,17 @@ final class CallBuilder {
 
     /** ORDER BY among the arguments, {@code LISTAGG(x ORDER BY y)}, is another spelling of WITHIN GROUP. */
     private List<SortItem> order(PartitaParser.ArgumentsContext context) {
-        if (context.withinGroup() != null) {
-            if (context.argumentList() != null && context.argumentList().orderBy() != null) {
-                throw source.failure(context.withinGroup().start, "the order stands among the arguments already");
-            }
-            return builders.queries().orderBy(context.withinGroup().orderBy());
+        PartitaParser.OrderByContext among = context.query() == null
+                ? context.argumentList().orderBy()
+                : context.query().orderBy();
+        if (context.withinGroup() != null && among != null) {
+            throw source.failure(context.withinGroup().start, "the order stands among the arguments already");
         }
-        return context.argumentList() == null
-                ? List.of()
-                : builders.queries().orderBy(context.argumentList().orderBy());
+        return builders.queries()
+                .orderBy(
+                        context.withinGroup() == null
+                                ? among
+                                : context.withinGroup().orderBy());
     }
 
     private Expression expression(PartitaParser.ExpressionContext context) {

@@ -11,6 +11,7 @@ import io.partita.planner.values.session.Execution;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,9 @@ public final class ErrorResponse {
 
     /** A client shows the place itself. */
     private static final Pattern PLACE = Pattern.compile("^line \\d+, column \\d+: |\\n.*\\n *\\^+(?=\\n|$)");
+
+    /** A loader finds the bad line in the context of the error, and sends the other lines again. */
+    private static final Pattern LINE_OF_COPY = Pattern.compile("(COPY .+?, line \\d+) of the data: ");
 
     /** What PostgreSQL's messages call a constraint. Hibernate and Sequelize find its name after these words. */
     private static final Map<String, String> CONSTRAINTS =
@@ -75,6 +79,10 @@ public final class ErrorResponse {
                 error.name(refusal.constraint());
                 break;
             }
+        }
+        Matcher copy = LINE_OF_COPY.matcher(failure.getMessage());
+        if (copy.lookingAt()) {
+            error.fields.put('W', copy.group(1));
         }
         if (state.equals("23502")) {
             error.fields.merge('M', " (violates not-null constraint)", String::concat);

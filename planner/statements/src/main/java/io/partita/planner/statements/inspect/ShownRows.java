@@ -224,7 +224,7 @@ public final class ShownRows {
         SqlTable table = catalog.fresh(catalog.table(name));
         RecoveryWindow window = window(table.name());
         add(
-                name,
+                StoredNames.shown(name),
                 DefinitionText.of(
                         catalog.withCapacity(table.description().definition()),
                         timeToLive(table.name()),

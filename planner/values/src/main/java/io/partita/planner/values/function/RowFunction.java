@@ -65,8 +65,13 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
                             "PG_GET_KEYWORDS()",
                             in -> StatementParser.reservedWords().stream()
                                     .sorted()
-                                    .map(word -> AttributeValue.of(word.toLowerCase(Locale.ROOT))),
-                            column("word", SqlType.STRING)),
+                                    .map(word ->
+                                            AttributeValue.of(Stream.of(word.toLowerCase(Locale.ROOT), "R", "reserved")
+                                                    .map(AttributeValue::of)
+                                                    .toList())),
+                            column("word", SqlType.STRING),
+                            column("catcode", SqlType.STRING),
+                            column("catdesc", SqlType.STRING)),
                     // No table is a partition of another.
                     of("PG_PARTITION_ANCESTORS(relation ANY)", in -> Stream.empty(), column("relid", SqlType.BIGINT)),
                     of(
