@@ -42,6 +42,7 @@
     <module>planner/sessions</module>
     <module>jdbc-driver</module>
     <module>tools-integration/pgwire</module>
+    <module>tools-integration/dbunit</module>
     <module>tools-integration/flyway</module>
     <module>tools-integration/hibernate</module>
     <module>tools-integration/liquibase</module>
@@ -100,6 +101,7 @@
     <!-- Newer releases widen ReferenceEquality and MixedMutabilityReturnType to many places of existing code. -->
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <h2.version>2.6.260</h2.version>
@@ -124,6 +126,8 @@
     <langchain4j-pgvector.version>1.16.3-beta26</langchain4j-pgvector.version>
     <netty.version>4.2.22.Final</netty.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <parquet.version>1.18.2</parquet.version>
+    <parquet-floor.version>2.4</parquet-floor.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -528,6 +532,39 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-hadoop</artifactId>
+        <version>${parquet.version}</version>
+        <!-- ParquetCodecs replaces the native codecs. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- It has the few classes of Hadoop that Parquet's library refers to. -->
+      <dependency>
+        <groupId>blue.strategic.parquet</groupId>
+        <artifactId>parquet-floor</artifactId>
+        <version>${parquet-floor.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.parquet</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.gaul</groupId>
@@ -959,7 +996,6 @@
       <!-- Adapters, examples and tests that download large tools. -->
       <id>tools</id>
       <modules>
-        <module>tools-integration/dbunit</module>
         <module>tools-integration/spark</module>
         <module>examples/frameworks</module>
         <module>examples/spark</module>

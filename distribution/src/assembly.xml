@@ -42,6 +42,61 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../tools-integration/dbunit/target/partita-dbunit-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-dbunit/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/dbunit/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-dbunit/${project.version}</outputDirectory>
+      <destName>partita-dbunit-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/flyway/target/partita-flyway-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-flyway/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/flyway/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-flyway/${project.version}</outputDirectory>
+      <destName>partita-flyway-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/hibernate/target/partita-hibernate-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-hibernate/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/hibernate/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-hibernate/${project.version}</outputDirectory>
+      <destName>partita-hibernate-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/liquibase/target/partita-liquibase-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-liquibase/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/liquibase/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-liquibase/${project.version}</outputDirectory>
+      <destName>partita-liquibase-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/test/target/partita-test-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-test/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/test/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-test/${project.version}</outputDirectory>
+      <destName>partita-test-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../pom.xml</source>
       <outputDirectory>maven/io/partita/partita/${project.version}</outputDirectory>
       <destName>partita-${project.version}.pom</destName>

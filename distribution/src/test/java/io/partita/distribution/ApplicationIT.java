@@ -44,8 +44,7 @@ class ApplicationIT {
         for (String test : Checkout.blocks(PAGE, "", "java")) {
             Files.writeString(tests.resolve(Checkout.find("\nclass (\\w+)", test) + ".java"), test);
         }
-        install(project, "partita-test", ".pom", Checkout.ROOT.resolve("tools-integration/test/pom.xml"));
-        install(project, "partita-test", ".jar", jar("tools-integration/test", "partita-test"));
+        Files.createDirectories(project.resolve("repository"));
         TypedCommands.run(
                 project,
                 "tar xzf \"$1\" --strip-components=2 -C repository \"partita-$2/maven\"",
@@ -74,10 +73,5 @@ class ApplicationIT {
 
     private static Path jar(String module, String artifact) {
         return Checkout.ROOT.resolve(module).resolve("target").resolve(artifact + "-" + Checkout.VERSION + ".jar");
-    }
-
-    private static void install(Path project, String artifact, String ending, Path file) throws IOException {
-        Path folder = project.resolve("repository/io/partita").resolve(artifact).resolve(Checkout.VERSION);
-        Files.copy(file, Files.createDirectories(folder).resolve(artifact + "-" + Checkout.VERSION + ending));
     }
 }

@@ -2,9 +2,10 @@ package io.partita.examples;
 
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
-import io.partita.shell.source.CsvOptions;
-import io.partita.shell.source.CsvRecords;
+import io.partita.shell.source.Destination;
+import io.partita.shell.source.Reading;
 import io.partita.shell.source.RecordSource;
+import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.source.SourceRecord;
 import io.partita.shell.source.SourceRecord.Item;
@@ -13,8 +14,8 @@ import io.partita.shell.transfer.ImportOptions;
 import io.partita.shell.transfer.ImportSummary;
 import io.partita.shell.transfer.Importer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
-import java.net.URLConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -52,9 +53,10 @@ final class CityTable {
             ImportOptions options = new ImportOptions(
                     "cities", ConflictRule.REPLACE, CONNECTIONS, ImportOptions.DEFAULT_BATCH_ITEMS, 0);
             try (SourceFile file = data();
-                    RecordSource records = new Chosen(new CsvRecords(file.content(), CsvOptions.DEFAULT), countries)) {
-                ImportSummary summary =
-                        new Importer(address, options, List.of("country", "place"), progress).run(records, file);
+                    Records cities = new Records(file, Reading.DEFAULT, new Destination("cities", List.of()));
+                    RecordSource records = new Chosen(cities.read(), countries)) {
+                ImportSummary summary = new Importer(options, List.of("country", "place"), false, progress)
+                        .inParts(address, records, file);
                 if (summary.failed() > 0) {
                     throw new SQLException("the cities were not loaded: " + summary);
                 }
@@ -67,8 +69,9 @@ final class CityTable {
         if (data == null) {
             throw new IOException("the resource " + DATA + " is missing; was the build complete?");
         }
-        URLConnection connection = data.openConnection();
-        return SourceFile.of(connection.getInputStream(), connection.getContentLengthLong(), DATA);
+        try (InputStream content = data.openStream()) {
+            return SourceFile.copyOf(DATA, content::transferTo);
+        }
     }
 
     /** The records of some countries. */

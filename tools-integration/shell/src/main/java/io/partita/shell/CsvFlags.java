@@ -5,6 +5,7 @@ import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.DecimalStyle;
 import io.partita.shell.source.FileForm;
+import io.partita.shell.source.Reading;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import picocli.CommandLine.ParseResult;
 final class CsvFlags {
     @Option(
             names = "--format",
-            paramLabel = "csv|jsonl|dynamodb-json",
+            paramLabel = "csv|jsonl|dynamodb-json|parquet",
             converter = FormConverter.class,
             description = "The format of the file.")
     private @Nullable FileForm format;
@@ -76,26 +77,20 @@ final class CsvFlags {
     @Option(names = "--raw-text", description = "In CSV, keep the ' that an export puts before text such as =1+1.")
     private boolean rawText;
 
-    @Nullable
-    FileForm format() {
-        return format;
-    }
-
-    @Nullable
-    Charset encoding() {
-        return encoding;
-    }
+    @Option(
+            names = "--sheet",
+            paramLabel = "NAME",
+            description = "The sheet of a workbook. Default: the first that has cells.")
+    private @Nullable String sheet;
 
     /**
      * How to read the file.
      *
-     * @param declared types that the table demands; a type on the command line goes before
-     * @param attributes the names that the table already has
      * @param arguments tell whether the separator was named, or has only its default
      * @throws IllegalArgumentException if the options make no sense
      */
-    CsvOptions options(Map<String, ColumnType> declared, Set<String> attributes, ParseResult arguments) {
-        Map<String, ColumnType> known = new HashMap<>(declared);
+    Reading reading(ParseResult arguments) {
+        Map<String, ColumnType> known = new HashMap<>();
         ColumnType otherwise = ColumnType.AUTO;
         for (String type : types) {
             if (type.indexOf(':') >= 0) {
@@ -111,7 +106,11 @@ final class CsvFlags {
                 .forEach(column -> known.put(name(column), type(column)));
         List<String> names = columns.stream().map(CsvFlags::name).toList();
         char sign = arguments.hasMatchedOption("--separator") ? separatorSign() : CsvOptions.ANY_SEPARATOR;
-        return new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals(), rawText, attributes);
+        return new Reading(
+                format,
+                encoding,
+                sheet,
+                new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals(), rawText, Set.of()));
     }
 
     private char separatorSign() {

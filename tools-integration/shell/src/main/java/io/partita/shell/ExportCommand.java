@@ -4,16 +4,13 @@ import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.FileForm;
 import io.partita.shell.source.SourceFile;
-import io.partita.shell.transfer.Exporter;
-import java.io.BufferedWriter;
+import io.partita.shell.transfer.FileExport;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -31,7 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         customSynopsis = "partita export DATABASE (--table=TABLE|--query=SQL) [OPTIONS]",
-        description = "Writes a table or the rows of a query into a CSV or JSON Lines file.",
+        description = "Writes a table or the rows of a query into a file: CSV, JSON Lines or Parquet.",
         footer = {
             "",
             "Examples:",
@@ -70,7 +67,7 @@ final class ExportCommand implements Callable<Integer> {
 
     @Option(
             names = "--format",
-            paramLabel = "csv|jsonl|dynamodb-json",
+            paramLabel = "csv|jsonl|dynamodb-json|parquet",
             converter = FormConverter.class,
             description = "The format of the file. Default: by the ending of its name, and CSV on standard output.")
     private @Nullable FileForm format;
@@ -121,16 +118,15 @@ final class ExportCommand implements Callable<Integer> {
             progress.note(
                     "the export separates fields with commas, not with tabs as tsv suggests; name the file *.csv");
         }
-        PrintWriter writer =
-                new PrintWriter(new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8)));
-        Exporter exporter = new Exporter(connection, writer, progress, rawText);
+        FileExport export = new FileExport(
+                connection,
+                Objects.requireNonNullElse(subject.table, ""),
+                Objects.requireNonNullElse(subject.query, ""),
+                rawText);
         long rows = 0;
         try {
-            rows = subject.table != null
-                    ? exporter.table(subject.table, form)
-                    : exporter.query(String.valueOf(subject.query), form);
+            rows = export.write(form, target, progress);
         } finally {
-            writer.flush();
             progress.end(rows);
         }
     }

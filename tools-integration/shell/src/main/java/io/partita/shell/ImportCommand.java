@@ -2,29 +2,18 @@ package io.partita.shell;
 
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
-import io.partita.shell.source.ColumnType;
-import io.partita.shell.source.CsvOptions;
-import io.partita.shell.source.CsvRecords;
-import io.partita.shell.source.Destination;
-import io.partita.shell.source.ModelFile;
-import io.partita.shell.source.RecordSource;
-import io.partita.shell.source.Records;
+import io.partita.shell.source.Reading;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.transfer.ConflictRule;
+import io.partita.shell.transfer.FileImport;
 import io.partita.shell.transfer.ImportOptions;
 import io.partita.shell.transfer.ImportSummary;
-import io.partita.shell.transfer.Importer;
-import io.partita.shell.transfer.KeySample;
 import io.partita.shell.transfer.NewTable;
-import io.partita.shell.transfer.TableKey;
 import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +32,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         customSynopsis = "partita import DATABASE FILE --table=TABLE [OPTIONS]",
-        description = "Writes the records of a file into a table: CSV, JSON, or DynamoDB JSON as AWS exports it.",
+        description = "Writes the records of a file into a table: CSV, JSON, DynamoDB JSON, Parquet or .xlsx.",
         footer = {
             "",
             "Examples:",
@@ -51,9 +40,9 @@ import picocli.CommandLine.Spec;
             "  partita import ./data ./AWSDynamoDB --table orders --create --key pk,sk",
             "  partita import ./data orders.csv --table orders --encoding windows-1252",
             "",
-            "The first megabyte decides how the file is read. If the file as a whole cannot",
-            "be read, nothing is written. The command reports records that fail with their",
-            "line, counts them, and continues with the others. Spaces around a field of CSV",
+            "The command checks the whole file first, and writes nothing if a record cannot",
+            "be read. Partita's engine takes all records or none. At Amazon, and with",
+            "--max-errors, each record is written by itself. Spaces around a field of CSV",
             "count only within quotes.",
             "",
             "Exit codes: 0 all written, 1 some failed, 2 wrong usage, 3 no connection."
@@ -80,7 +69,8 @@ final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--create",
-            description = "Create the table if it does not exist. Without --key it keeps every record.")
+            description =
+                    "Create the table if it does not exist. Without --key it has the columns of the file, and keeps every record.")
     private boolean create;
 
     @Option(
@@ -110,16 +100,18 @@ final class ImportCommand implements Callable<Integer> {
 
         @Option(
                 names = "--max-errors",
-                defaultValue = "100",
+                defaultValue = "0",
                 paramLabel = "COUNT",
-                description = "Stop after more failed records than this; -1 for never. Default: ${DEFAULT-VALUE}.")
-        private long maxFailures = 100;
+                description =
+                        "Write the other records unless more than so many fail; -1 for any number. Default: ${DEFAULT-VALUE}.")
+        private long maxFailures;
 
         @Option(
                 names = "--connections",
                 defaultValue = "" + ImportOptions.DEFAULT_CONNECTIONS,
                 paramLabel = "COUNT",
-                description = "The number of parallel connections. Default: ${DEFAULT-VALUE}.")
+                description =
+                        "The number of parallel connections, where records are written by themselves. Default: ${DEFAULT-VALUE}.")
         private int connections = ImportOptions.DEFAULT_CONNECTIONS;
 
         @Option(
@@ -143,40 +135,23 @@ final class ImportCommand implements Callable<Integer> {
         file = arguments.get(arguments.size() - 1);
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
-        CsvOptions given = usable(() -> csvOptions(Map.of(), Set.of()));
+        Reading reading = usable(() -> csv.reading(specification.commandLine().getParseResult()));
         DatabaseAddress address = database.address(url).shared("import");
-        try (Connection connection = database.open(address)) {
-            Optional<TableKey> found = TableKey.of(connection, table);
-            TableKey tableKey = tableKey(found, newTable);
-            try (SourceFile source = SourceFile.open(file, System.in);
-                    RecordSource all = records(source, tableKey, given);
-                    KeySample records = new KeySample(all)) {
-                if (found.isEmpty() && key == null && all instanceof ModelFile model) {
-                    newTable = new NewTable(
-                            table,
-                            model.key().entrySet().stream()
-                                    .map(column -> new NewTable.KeyColumn(column.getKey(), column.getValue()))
-                                    .toList());
-                    tableKey = newTable.key();
-                }
-                if (found.isEmpty() && newTable != null) {
-                    newTable.withTypes(given::type).withTypes(records::choose).create(connection, records);
-                } else {
-                    records.compare(tableKey);
-                }
-                Progress progress = Progress.onErrors("importing " + table);
-                List<String> first = records.notes();
-                first.forEach(progress::note);
-                ImportSummary summary =
-                        new Importer(address, options, tableKey.attributes(), progress).run(records, source);
-                records.notes().stream().filter(note -> !first.contains(note)).forEach(progress::note);
-                if (found.isEmpty() && newTable != null && summary.written() == 0 && summary.failed() > 0) {
-                    newTable.dropEmpty(connection);
-                }
-                specification.commandLine().getOut().println(summary);
-                return summary.failed() == 0 && !summary.stopped() ? ExitCode.OK : ExitCode.FAILED;
-            }
+        try (Connection connection = database.open(address);
+                SourceFile source = SourceFile.open(file, System.in);
+                FileImport judged = judge(connection, source, reading, newTable)) {
+            ImportSummary summary = judged.load(address, options, Progress.onErrors("importing " + table));
+            specification.commandLine().getOut().println(summary);
+            return summary.isComplete() ? ExitCode.OK : ExitCode.FAILED;
         }
+    }
+
+    private FileImport judge(Connection connection, SourceFile source, Reading reading, @Nullable NewTable newTable)
+            throws SQLException, IOException {
+        Progress progress = Progress.onErrors("checking the file");
+        FileImport judged = new FileImport(connection, source, reading, table, newTable, progress);
+        progress.end(judged.survey().items());
+        return judged;
     }
 
     private @Nullable NewTable newTable() {
@@ -187,43 +162,6 @@ final class ImportCommand implements Callable<Integer> {
         return !create
                 ? null
                 : columns == null ? new NewTable(table, List.of()) : usable(() -> NewTable.of(table, columns));
-    }
-
-    private TableKey tableKey(Optional<TableKey> found, @Nullable NewTable newTable) throws SQLException {
-        if (newTable == null) {
-            return found.orElseThrow(() -> new SQLException(
-                    "there is no table " + table
-                            + "; --create creates it, and --key NAME[:TYPE][,NAME[:TYPE]] gives it a key",
-                    "42P01"));
-        }
-        if (found.isPresent() && !newTable.keys().isEmpty()) {
-            newTable.requireSameKey(found.get());
-        }
-        return found.orElseGet(newTable::key);
-    }
-
-    private RecordSource records(SourceFile source, TableKey tableKey, CsvOptions given) throws IOException {
-        CsvOptions options = csvOptions(tableKey.allTypes(), tableKey.names());
-        RecordSource records = Records.open(
-                source.content(),
-                file,
-                csv.format(),
-                csv.encoding(),
-                options,
-                new Destination(table, tableKey.required()));
-        if (records instanceof CsvRecords table) {
-            table.requireColumns(tableKey.attributes());
-            table.noteUnusedTypes(given.types().keySet());
-
-        } else if (options.rawText()) {
-            records.close();
-            throw wrong("--raw-text is for CSV only; leave it out");
-        }
-        return records;
-    }
-
-    private CsvOptions csvOptions(Map<String, ColumnType> declared, Set<String> attributes) {
-        return csv.options(declared, attributes, specification.commandLine().getParseResult());
     }
 
     private <T> T usable(Supplier<T> option) {

@@ -114,9 +114,10 @@ class EverydayFilesTest {
     @Test
     void theOptionOfANoteCanBePastedIntoAShell() throws IOException {
         String file = "id;due (day)~a;31.03.2026";
-        assertThat(load(file, 0)).contains("--types 'due (day):date'");
-        load(file, 0, "--on-conflict", "replace", "--types", "due (day):date");
+        assertThat(load(file, 0)).contains("--types 'due (day):text'");
         assertThat(select("\"due (day)\"")).isEqualTo("\"2026-03-31\"");
+        load(file, 0, "--on-conflict", "replace", "--types", "due (day):text");
+        assertThat(select("\"due (day)\"")).isEqualTo("\"31.03.2026\"");
     }
 
     @Test
@@ -129,8 +130,8 @@ class EverydayFilesTest {
     @Test
     void aLateTextKeyDoesNotBecomeANumber() throws IOException {
         String first = ("{'id':1,'v':'" + "x".repeat(300_000) + "'}~").repeat(4);
-        assertThat(load(first + "{'id':'007'}", 1, "--on-conflict", "skip")).contains("line 5", "id:string");
-        assertThat(select("id")).isEqualTo("1");
+        assertThat(load(first + "{'id':'007'}", 0, "--on-conflict", "skip")).contains("several types");
+        assertThat(select("id")).isEqualTo("\"007\" \"1\"");
     }
 
     @ParameterizedTest
@@ -204,10 +205,10 @@ class EverydayFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            id,v~a,5000e1~b,336699                | 50000 336699    | --types v:text
-            id,v~a,1.9~b,1.10                     | 1.9 1.1         | --types v:text
+            id,v~a,5000e1~b,336699                | "5000e1" "336699" | --types v:number
+            id,v~a,1.9~b,1.10                     | "1.9" "1.10" | --types v:number
             id,v~a,'100,200,300'                  | 100200300       | --types v:text
-            id,v~a,NA                             | \\N             | --types v:text
+            id,v~a,NA~b,1                             | \\N 1             | --types v:text
             id,v,sizes~a,1.250,'38,40'~b,2.125,42 | "1.250" "2.125" | --decimal
             id,v,w~a,'38,40',1.5                  | 38.4            | decimal comma
             id,v,w~a,'1,251',1.5                  | 1251            | --decimal , reads 1.251
@@ -223,12 +224,42 @@ class EverydayFilesTest {
     void reportsAGuessAfterTheSample() throws IOException {
         String first = ("a,1," + "x".repeat(300_000) + "~").repeat(5);
         assertThat(load("id,v,w~" + first + "b,12E3,x", 0, "--on-conflict", "skip"))
-                .containsOnlyOnce("column v: line 7");
+                .containsOnlyOnce("line 7 has \"12E3\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "id,v,w~a,1,2~b,3,4~Total,4,6~,,",
+                "id;v~a;1,25~b;2,5~Summe;3,75",
+                "id,v~1,0.333~2,0.333~TOTAL:,0.6667"
+            })
+    void stopsAtALastLineOfTotals(String file) throws IOException {
+        assertThat(load(file, 1)).containsOnlyOnce("line 4: this is the total");
+        assertThat(sql("SHOW TABLES")).doesNotContain("orders");
+        load(file, 1, "--max-errors", "1");
+        assertThat(sql("SELECT COUNT(*) AS n FROM orders")).isEqualTo("n\n2\n");
     }
 
     @Test
-    void reportsALastLineOfTotals() throws IOException {
-        assertThat(load("id,v,w~a,1,2~b,3,4~Total,4,6~,,", 0)).containsOnlyOnce("line 4 looks like a total");
+    void aRecordMayBeCalledTotal() throws IOException {
+        load("id,v~Shell,1~BP,3~Total,9", 0);
+        assertThat(select("v")).isEqualTo("3 1 9");
+    }
+
+    @Test
+    void anExistingTableKeepsItsForms() throws IOException {
+        sql("CREATE TABLE orders (id STRING PARTITION KEY, extra JSONB)");
+        sql(
+                "INSERT INTO orders VALUE {'id': 'a', 'zip': '01067', 'day': '2024-01-31', 'n': 1, 'address': {'city': 'Bern'}}");
+        String typed = "'{''city'':{''S'':''Oslo''}}'";
+
+        load("'id','address','extra'~'b'," + typed + "," + typed, 0);
+        assertThat(load("id,day,n,zip~c,05.03.2024,N/A,80331", 0))
+                .contains("--types day:date", "\"N/A\", which was read as NULL");
+
+        assertThat(select("address.city, extra.city, zip"))
+                .isEqualTo("\"Bern\",,\"01067\" \"Oslo\",\"Oslo\", ,,\"80331\"");
     }
 
     @Test

@@ -145,7 +145,17 @@ class ImportExportTest {
                 "bad.jsonl",
                 "{\"id\":\"a\"}\n{\"id\":}\n{\"id\":[5]}\n{\"name\":\"x\"}\n{\"id\":\"b\"}\n{\"id\":\"a\"}\n");
 
-        assertThat(run("import", file, "--url", url, "--table", "things", "--create", "--key", "id"))
+        assertThat(run(
+                        "import",
+                        file,
+                        "--url",
+                        url,
+                        "--table",
+                        "things",
+                        "--create",
+                        "--key",
+                        "id",
+                        "--max-errors=100"))
                 .isEqualTo(1);
         assertThat(output.toString()).isEqualTo("2 items written, 4 lines failed\n");
         assertThat(items("things")).hasSize(2);
@@ -168,7 +178,9 @@ class ImportExportTest {
                         "--max-errors",
                         "5"))
                 .isEqualTo(1);
-        assertThat(output.toString()).isEqualTo("0 items written, 6 lines failed; stopped after too many failures\n");
+        assertThat(output.toString())
+                .isEqualTo(
+                        "0 items written, 1,000 lines failed; the table is unchanged. --max-errors -1 writes the other records\n");
     }
 
     @Test
@@ -365,7 +377,8 @@ class ImportExportTest {
                 .isEqualTo(2);
         assertThat(run("import", file, "--url", url, "--table", "things", "--format", "xls"))
                 .isEqualTo(2);
-        assertThat(errors.toString()).contains("there is no format \"xls\"; there are csv, jsonl and dynamodb-json");
+        assertThat(errors.toString())
+                .contains("there is no format \"xls\"; there are csv, jsonl, dynamodb-json and parquet");
         assertThat(run("import", file, "--url", url, "--table", "things", "--columns", "id:what"))
                 .isEqualTo(2);
         assertThat(run("import", file, "--url", "jdbc:nothing:", "--table", "things"))

@@ -98,7 +98,7 @@ class LivingTablesTest {
                 "CREATE TABLE app (pk STRING PARTITION KEY); INSERT INTO app VALUE {'pk': 'a', 'zip': '01067', 'tags': <<'x'>>, 'price': 1}");
         Path file = Files.writeString(
                 folder.resolve("new.csv"), "pk,zip,tags,price\nb,10117,\"[\"\"a\"\"]\",2\nc,10118,,#DIV/0!\n");
-        CommandRun imported = CommandRun.of("import", source, file, "--table", "app");
+        CommandRun imported = CommandRun.of("import", source, file, "--table", "app", "--max-errors", "1");
         assertThat(imported.errors()).contains("line 3", "is not a number");
         assertThat(sql(source, "SELECT TYPEOF(zip) || TYPEOF(tags) || TYPEOF(price) FROM app WHERE pk = 'b'"))
                 .contains("SSSN");

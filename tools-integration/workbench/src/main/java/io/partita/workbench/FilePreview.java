@@ -5,18 +5,49 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first records of a file, as an import would read them.
+ * What an import would make of a whole file.
  *
  * @param columns in the order of the file
- * @param isWhole whether the file has no other records
- * @param notes the decisions of the import, and the records that it cannot read
+ * @param types the names of all types that a column of a new table can get
+ * @param items the first records
+ * @param notes the decisions of the import
+ * @param problems the first records that it cannot read
  */
 public record FilePreview(
-        List<String> columns, List<Map<String, @Nullable Object>> items, boolean isWhole, List<String> notes) {
+        List<Column> columns,
+        List<String> types,
+        List<Map<String, @Nullable Object>> items,
+        long count,
+        List<String> notes,
+        List<String> problems) {
+    /**
+     * A column with its proposed type.
+     *
+     * @param values how many records have a value
+     */
+    public record Column(String name, String type, long values, boolean isKey) {}
 
     Map<String, Object> document() {
-        List<?> typed =
-                items.stream().map(item -> TypedValues.of(item).get("M")).toList();
-        return Map.of("columns", columns, "items", typed, "isWhole", isWhole, "notes", notes);
+        return Map.of(
+                "columns",
+                        columns.stream()
+                                .map(column -> Map.of(
+                                        "name",
+                                        column.name(),
+                                        "type",
+                                        column.type(),
+                                        "values",
+                                        column.values(),
+                                        "isKey",
+                                        column.isKey()))
+                                .toList(),
+                "types", types,
+                "items",
+                        items.stream()
+                                .map(item -> TypedValues.of(item).get("M"))
+                                .toList(),
+                "count", count,
+                "notes", notes,
+                "problems", problems);
     }
 }

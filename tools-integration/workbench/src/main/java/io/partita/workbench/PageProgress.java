@@ -13,7 +13,18 @@ public final class PageProgress {
     private double fraction = -1;
     private long rows;
 
+    private volatile boolean isStopped;
+
     PageProgress() {}
+
+    void stop() {
+        isStopped = true;
+    }
+
+    /** Whether the user has asked to stop the task. */
+    public boolean isStopped() {
+        return isStopped;
+    }
 
     /** Notes the share that is done, from 0 to 1; it is negative if the whole is unknown. */
     public synchronized void at(double done, long doneRows) {

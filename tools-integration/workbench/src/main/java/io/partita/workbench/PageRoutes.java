@@ -9,13 +9,10 @@ import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
-import java.io.BufferedWriter;
-import java.io.FilterInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
 import java.net.URLDecoder;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -42,6 +39,9 @@ final class PageRoutes {
     private final KeptOpen<PageStatement> statements = new KeptOpen<>();
     private final Map<String, PageProgress> running = new ConcurrentHashMap<>();
 
+    /** The answer to an export is its file, so its notes wait here until the page asks for them. */
+    private final Map<String, PageProgress> exported = new ConcurrentHashMap<>();
+
     PageRoutes(WorkbenchDatabase database) {
         this.database = database;
     }
@@ -65,11 +65,13 @@ final class PageRoutes {
                         reply.json(state(connection));
                     }
                 }
-                case "preview" -> reply.json(preview(query, exchange.getRequestBody()));
                 case "more" -> reply.json(page(task, query));
                 case "progress" ->
                     reply.json(running.getOrDefault(task, new PageProgress()).document());
-                case "run", "import", "export", "export-query" -> work(route, query, exchange, reply);
+                case "notes" ->
+                    reply.json(Objects.requireNonNullElseGet(exported.remove(task), PageProgress::new)
+                            .document());
+                case "run", "preview", "import", "export", "export-query" -> work(route, query, exchange, reply);
                 case "open", "cancel", "close" -> {
                     manage(route, task, query);
                     reply.json(Map.of());
@@ -132,6 +134,8 @@ final class PageRoutes {
             sessions.close(query.getOrDefault("session", ""));
         } else if (statement != null) {
             statement.cancel();
+        } else {
+            running.getOrDefault(task, new PageProgress()).stop();
         }
     }
 
@@ -143,7 +147,9 @@ final class PageRoutes {
                 "dialect",
                 own.getProperty(ConnectionProperty.DIALECT),
                 "nestsComments",
-                own.nestsComments());
+                own.nestsComments(),
+                "undoesDefinitions",
+                connection.getMetaData().supportsDataDefinitionAndDataManipulationTransactions());
     }
 
     /**
@@ -172,6 +178,7 @@ final class PageRoutes {
         try {
             switch (route) {
                 case "run" -> reply.json(run(task, query, PlainJson.read(exchange.getRequestBody()), progress));
+                case "preview" -> reply.json(preview(query, exchange.getRequestBody(), progress));
                 case "import" -> reply.json(importFile(query, exchange.getRequestBody(), progress));
                 case "export" -> export(required(query, "table"), "", query, reply, progress);
                 default ->
@@ -223,17 +230,21 @@ final class PageRoutes {
         }
     }
 
-    private static UploadedFile uploaded(Map<String, String> query, InputStream body) {
-        InputStream unclosed = new FilterInputStream(body) {
-            @Override
-            public void close() {}
-        };
+    private static UploadedFile uploaded(Map<String, String> query, InputStream body) throws IOException {
+        Map<String, String> types = new HashMap<>();
+        json(query, "types").forEach((name, type) -> types.put(String.valueOf(name), String.valueOf(type)));
         return new UploadedFile(
                 required(query, "name"),
-                unclosed,
-                Long.parseLong(required(query, "size")),
+                body,
                 query.getOrDefault("encoding", ""),
-                query.getOrDefault("decimal", ""));
+                query.getOrDefault("decimal", ""),
+                query.getOrDefault("sheet", ""),
+                types);
+    }
+
+    private static Map<?, ?> json(Map<String, String> query, String name) throws IOException {
+        return PlainJson.read(
+                new ByteArrayInputStream(query.getOrDefault(name, "{}").getBytes(UTF_8)));
     }
 
     /** A browser reads no answer before it has sent its whole file. */
@@ -241,9 +252,10 @@ final class PageRoutes {
         body.transferTo(OutputStream.nullOutputStream());
     }
 
-    private Map<String, Object> preview(Map<String, String> query, InputStream body) throws SQLException, IOException {
+    private Map<String, Object> preview(Map<String, String> query, InputStream body, PageProgress progress)
+            throws SQLException, IOException {
         try {
-            return database.preview(required(query, "table"), uploaded(query, body))
+            return database.preview(required(query, "table"), uploaded(query, body), progress)
                     .document();
         } finally {
             drain(body);
@@ -253,9 +265,24 @@ final class PageRoutes {
     private Map<String, Object> importFile(Map<String, String> query, InputStream body, PageProgress progress)
             throws SQLException, IOException, InterruptedException {
         try {
-            String summary = database.importFile(
-                    required(query, "table"), uploaded(query, body), query.getOrDefault("conflict", "fail"), progress);
-            return Map.of("summary", summary, "progress", progress.document());
+            List<String> key = json(query, "create").get("key") instanceof List<?> names
+                    ? names.stream().map(String::valueOf).toList()
+                    : null;
+            WorkbenchDatabase.Imported imported = database.importFile(
+                    new WorkbenchDatabase.Import(
+                            required(query, "table"),
+                            key,
+                            query.getOrDefault("conflict", "fail"),
+                            "skip".equals(query.get("failures"))),
+                    uploaded(query, body),
+                    progress);
+            return Map.of(
+                    "summary",
+                    imported.summary(),
+                    "isComplete",
+                    imported.isComplete(),
+                    "progress",
+                    progress.document());
         } finally {
             drain(body);
         }
@@ -264,7 +291,7 @@ final class PageRoutes {
     /** The answer begins with the first bytes, so that an early refusal still has its message. */
     private void export(String table, String sql, Map<String, String> query, PageReply reply, PageProgress progress)
             throws SQLException, IOException {
-        Writer output = new BufferedWriter(new OutputStreamWriter(reply.download(), UTF_8));
+        OutputStream output = reply.download();
         String session = query.get("session");
         try (Connection own = session == null ? connect("edit") : null) {
             database.export(
@@ -274,6 +301,7 @@ final class PageRoutes {
                     progress);
         }
         output.flush();
+        exported.put(required(query, "task"), progress);
     }
 
     void close() {

@@ -4,6 +4,7 @@ import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaResultSet;
 import io.partita.jdbc.PartitaStatement;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -24,6 +25,9 @@ final class PageStatement implements AutoCloseable {
     private final @Nullable Connection owned;
     private final List<String> columns = new ArrayList<>();
     private @Nullable ResultSet rows;
+
+    /** Whether the result stands on a row that no page has had. */
+    private boolean isAhead;
 
     private PageStatement(PreparedStatement statement, @Nullable Connection owned) {
         this.statement = statement;
@@ -62,12 +66,18 @@ final class PageStatement implements AutoCloseable {
         List<List<@Nullable Object>> page = new ArrayList<>();
         boolean hasMore = rows != null;
         for (long bytes = 0; hasMore && page.size() < most && bytes < PAGE_BYTES; ) {
-            hasMore = rows.next();
+            hasMore = isAhead || rows.next();
+            isAhead = false;
             if (hasMore) {
                 List<@Nullable Object> row = row(rows.unwrap(PartitaResultSet.class));
                 page.add(row);
                 bytes += PlainJson.bytes(row).length;
             }
+        }
+        // A page that asks for single rows follows a stream, whose next row may not come for long.
+        if (hasMore && most > 1) {
+            isAhead = rows.next();
+            hasMore = isAhead;
         }
         ConsumedUnits units = statement.unwrap(PartitaStatement.class).consumed();
         return Map.of(
@@ -92,7 +102,12 @@ final class PageStatement implements AutoCloseable {
     private List<@Nullable Object> row(PartitaResultSet current) throws SQLException {
         List<@Nullable Object> row = new ArrayList<>();
         for (int column = 1; column <= columns.size(); column++) {
-            Object value = current.getStored(column);
+            Object stored = current.getStored(column);
+            // Only the getter adds the zeros of a declared scale.
+            Object value =
+                    stored instanceof BigDecimal number && rows.getMetaData().getScale(column) > number.scale()
+                            ? current.getBigDecimal(column)
+                            : stored;
             row.add(value == null && current.wasMissing() ? null : TypedValues.of(value));
         }
         return row;

@@ -2,9 +2,10 @@ package io.partita.workbench;
 
 import io.partita.engine.api.CallerRights;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.OutputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the workbench needs of its database. Safe for any number of threads. */
@@ -23,15 +24,26 @@ public interface WorkbenchDatabase {
     /** The rights of the database's user on a table, by its stored name, or with null on any table. */
     CallerRights rights(@Nullable String table) throws SQLException;
 
-    /** Reads the first records of a file for a table, or with an empty name for a new one. It writes nothing. */
-    FilePreview preview(String table, UploadedFile file) throws SQLException, IOException;
+    /** Reads a whole file for a table, or with an empty name for a new one. It writes nothing. */
+    FilePreview preview(String table, UploadedFile file, PageProgress progress) throws SQLException, IOException;
 
     /**
-     * Writes the records of a file into a table, and returns a summary for people.
+     * Where the records of a file go.
      *
+     * @param primaryKey of the table to create; null if the table exists
      * @param conflict what happens to a record whose key exists: fail, skip or replace
+     * @param leavesOutFailures whether the other records are written if some fail
      */
-    String importFile(String table, UploadedFile file, String conflict, PageProgress progress)
+    record Import(String table, @Nullable List<String> primaryKey, String conflict, boolean leavesOutFailures) {}
+
+    /**
+     * What an import did.
+     *
+     * @param summary for people
+     */
+    record Imported(String summary, boolean isComplete) {}
+
+    Imported importFile(Import target, UploadedFile file, PageProgress progress)
             throws SQLException, IOException, InterruptedException;
 
     /**
@@ -43,6 +55,6 @@ public interface WorkbenchDatabase {
      */
     record Export(String table, String query, String format) {}
 
-    void export(Connection connection, Export export, Writer output, PageProgress progress)
+    void export(Connection connection, Export export, OutputStream output, PageProgress progress)
             throws SQLException, IOException;
 }

@@ -192,6 +192,16 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    /** Leaves the tab with a token as after a restart of its workbench. */
+    Browser forgetValidToken() {
+        driver.executeScript("sessionStorage.setItem('token', 'ended')");
+        return this;
+    }
+
+    Object token() {
+        return driver.executeScript("return sessionStorage.getItem('token')");
+    }
+
     /** The label of the control that has the focus. */
     String focus() {
         return driver.switchTo().activeElement().getAccessibleName();

@@ -111,7 +111,8 @@ final class DataViewTest {
                 .click("Run")
                 .shows("1 item")
                 .click("Edit")
-                .confirm("Delete item")
+                .click("Delete item")
+                .confirm("Delete")
                 .shows("No items");
     }
 
@@ -186,7 +187,7 @@ final class DataViewTest {
                 .type("Value", "twin")
                 .click("Run")
                 .shows("· 2 items");
-        page.clickBeside("twin").confirm("Delete item");
+        page.clickBeside("twin").click("Delete item").confirm("Delete");
         assertThat(scene.sql(all)).isEqualTo("last twin undated");
     }
 
@@ -198,8 +199,9 @@ final class DataViewTest {
                 "CREATE TABLE seats (hall INT, \"order\" INT, \"row, seat\" INT, who TEXT, PRIMARY KEY (hall, \"order\", \"row, seat\"))",
                 "INSERT INTO seats VALUES (1, 1, 1, 'ann'), (1, 2, 1, 'bob'), (1, 2, 2, 'cem')");
 
-        Browser page = scene.open("Data").clickBeside("two").confirm("Delete item");
-        page.click("seats").clickBeside("cem").confirm("Delete item");
+        Browser page =
+                scene.open("Data").clickBeside("two").click("Delete item").confirm("Delete");
+        page.click("seats").clickBeside("cem").click("Delete item").confirm("Delete");
 
         assertThat(scene.sql("SELECT STRING_AGG(content.a, ' ') FROM bags")).isEqualTo("one");
         assertThat(scene.sql("SELECT STRING_AGG(who, ' ' ORDER BY who) FROM seats"))
@@ -232,8 +234,11 @@ final class DataViewTest {
                 "INSERT INTO pets VALUES (1, 1), (2, 1)",
                 "INSERT INTO rooms VALUES (1, 1)");
 
-        Browser page =
-                scene.open("Data").clickBeside("bob").confirm("Delete item").lacks("bob");
+        Browser page = scene.open("Data")
+                .clickBeside("bob")
+                .click("Delete item")
+                .confirm("Delete")
+                .lacks("bob");
         page.clickBeside("ann")
                 .click("Delete item")
                 .shows("deletes 2 rows of pets", "sets tenant to NULL in 1 row of rooms", "deletes the rows of visits");

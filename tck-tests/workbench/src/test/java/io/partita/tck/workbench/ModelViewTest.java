@@ -81,13 +81,15 @@ final class ModelViewTest {
         assertThat(scene.sql("SHOW TABLES")).isEmpty();
         page.click("Create tables")
                 .confirm("Create with sample items")
-                .shows("Created 1 table")
-                .click("Create tables")
-                .shows("Nothing was created");
+                .shows("Created 1 table", "The database has these tables");
         assertThat(scene.sql("SELECT id FROM people.by_city WHERE city = 'Oslo'"))
                 .isEqualTo(MARKUP);
         Path saved = page.click("Save as SQL").download("untitled_model.sql");
-        page.click("New model").lacks("By city").upload(saved).shows("By city", "index query", MARKUP);
+        page.click("New model")
+                .confirm("Replace")
+                .lacks("By city")
+                .upload(saved)
+                .shows("By city", "index query", MARKUP);
     }
 
     @Test
@@ -97,6 +99,7 @@ final class ModelViewTest {
                 .shows("<b class=planted>", "<<'q'>>", "AP8=");
         Path written = page.click("Save for NoSQL Workbench").download("shop.json");
         page.click("New model")
+                .confirm("Replace")
                 .lacks("GSI-1")
                 .upload(written)
                 .shows("AP8=")
@@ -142,7 +145,7 @@ final class ModelViewTest {
                 INSERT INTO bills (customer) VALUES (1);
                 INSERT INTO notes VALUES (1, 'kept'), (1, 'unwanted');
                 """));
-        page.clickBeside("unwanted").confirm("Delete item").lacks("unwanted");
+        page.clickBeside("unwanted").click("Delete item").confirm("Delete").lacks("unwanted");
         page.reload().shows("Billing", "ann", "kept").lacks("partita_");
 
         for (Path saved : List.of(

@@ -40,7 +40,8 @@ final class OperationsViewTest {
         page.click("Back up a table")
                 .confirm("Back up")
                 .click("Restore")
-                .confirm("Restore")
+                .click("Restore")
+                .confirm("Close")
                 .shows("votes_restored");
         assertThat(scene.sql("SELECT id FROM votes_restored")).isEqualTo(MARKUP);
     }
@@ -55,7 +56,7 @@ final class OperationsViewTest {
         scene.sql("DROP TABLE begun", "DELETE FROM drafts WHERE id = 1");
         Browser page = scene.open("Operations").click("Restore");
         page.type("Time", "1999-01-01 00:00").click("Restore").shows("must be within");
-        page.type("Time", time).confirm("Restore").shows("drafts_restored");
+        page.type("Time", time).click("Restore").confirm("Close").shows("drafts_restored");
         assertThat(scene.sql("SELECT id FROM drafts_restored")).isEqualTo("1");
     }
 

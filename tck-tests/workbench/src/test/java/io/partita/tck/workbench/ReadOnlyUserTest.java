@@ -1,11 +1,13 @@
 package io.partita.tck.workbench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user sees who may read everything and write nothing. */
+/** What users with few rights see. */
 @Tag("extended")
 final class ReadOnlyUserTest {
 
@@ -65,6 +67,47 @@ final class ReadOnlyUserTest {
                     .view("Operations");
             page.shows("ann may not back up tables", "orders.by_customer", "one process")
                     .lists(".view:not([hidden]) .message.error");
+        }
+    }
+
+    @Test
+    void aNarrowUserEditsAndImportsHerOwnTableOnly(@TempDir Path directory) throws Exception {
+        String data = "--data=" + directory.resolve("data");
+        String admin = createUser("admin", "full-access", data);
+        Path policy = Files.writeString(directory.resolve("notes.json"), """
+        {"Version": "2012-10-17", "Statement": [
+          {"Effect": "Allow", "Action": "dynamodb:ListTables", "Resource": "*"},
+          {"Effect": "Allow", "Resource": "arn:aws:dynamodb:*:*:table/notes", "Action": ["dynamodb:DescribeTable", "dynamodb:GetItem",
+            "dynamodb:BatchGetItem", "dynamodb:Scan", "dynamodb:PutItem", "dynamodb:UpdateItem", "dynamodb:ConditionCheckItem"]}]}""");
+        assertThat(WorkbenchProcess.partita(List.of("policy", "put", "notes", policy.toString(), data))
+                        .waitFor())
+                .isZero();
+        String bob = createUser("bob", "notes", data);
+        try (ServingProcess server = new ServingProcess(
+                                FreePorts.one(), directory.resolve("log"), List.of("server", data))
+                        .start("-XX:TieredStopAtLevel=1")
+                        .awaitReady();
+                WorkbenchProcess workbench = new WorkbenchProcess(server.url() + bob);
+                Connection connection = DriverManager.getConnection(server.url() + admin);
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "CREATE TABLE notes (id INT PRIMARY KEY, text TEXT); CREATE TABLE pay (id INT PRIMARY KEY, amount INT)");
+            statement.execute("INSERT INTO notes VALUES (1, 'draft'); INSERT INTO pay VALUES (1, 4711)");
+
+            Browser page = scene.open(workbench).shows("bob", "draft").lacks("New table");
+            page.click("Edit")
+                    .lacks("Delete item")
+                    .type("Value of text", "final")
+                    .confirm("Save")
+                    .shows("final");
+            page.upload(scene.file("notes.csv", "id,text\n2,more\n"))
+                    .confirm("Import")
+                    .shows("1 item written", "more")
+                    .view("SQL");
+            page.write("SELECT amount FROM pay WHERE id = 1")
+                    .click("Run")
+                    .shows("bob may not")
+                    .lacks("4711", "arn:");
         }
     }
 

@@ -49,10 +49,12 @@ final class SessionsViewTest {
                     new FutureTask<>(() -> waiter.executeUpdate("UPDATE orders SET customer = 0 WHERE id = 1"));
             new Thread(update).start();
 
+            page.shows("near leads", "127.0.0.1:" + (first + 2)).lacks("no leader", "one process");
             page.shows("blocks 1 session", "waits for").photograph("sessions");
             assertThat(page.texts("tr:has(.badge.error) td")).contains("far");
             page.clickBeside("blocks 1 session")
                     .shows("Its transaction began")
+                    .lacks("Cancel its statement")
                     .photograph("end-session")
                     .confirm("End the session")
                     .lacks("blocks 1 session");

@@ -136,6 +136,16 @@ final class WorkbenchScene implements BeforeEachCallback, AfterEachCallback {
         }
     }
 
+    /** Another client, whose open transaction has run a statement. */
+    Connection holding(String sql) throws SQLException {
+        Connection connection = DriverManager.getConnection(shared.url);
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+        return connection;
+    }
+
     static String quoted(String text, char quote) {
         return quote + text.replace("" + quote, "" + quote + quote) + quote;
     }

@@ -3,6 +3,7 @@ package io.partita.shell.json;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +15,66 @@ import org.jspecify.annotations.Nullable;
 public final class DynamoValues {
     private static final Set<Object> TAGS = Set.of("S", "N", "B", "BOOL", "NULL", "M", "L", "SS", "NS", "BS");
 
+    /** How EMR and Data Pipeline spell the tags. */
+    private static final Map<Object, String> OLDER_TAGS = Map.of(
+            "s",
+            "S",
+            "n",
+            "N",
+            "b",
+            "B",
+            "bOOL",
+            "BOOL",
+            "nULLValue",
+            "NULL",
+            "m",
+            "M",
+            "l",
+            "L",
+            "sS",
+            "SS",
+            "nS",
+            "NS",
+            "bS",
+            "BS");
+
     private DynamoValues() {}
+
+    /** An item whose attributes all have the tags of EMR, as DynamoDB JSON. Any other object stays as it is. */
+    static Map<?, ?> withUsualTags(Map<?, ?> item) {
+        for (Object value : item.values()) {
+            if (!hasOlderTag(value)) {
+                return item;
+            }
+        }
+        Map<?, ?> respelt = (Map<?, ?>) respeltContent(item);
+        return areTyped(respelt) ? respelt : item;
+    }
+
+    private static boolean hasOlderTag(@Nullable Object value) {
+        return value instanceof Map<?, ?> map
+                && map.size() == 1
+                && OLDER_TAGS.keySet().containsAll(map.keySet());
+    }
+
+    private static @Nullable Object respelt(@Nullable Object value) {
+        if (!hasOlderTag(value)) {
+            return value;
+        }
+        Map.Entry<?, ?> typed = ((Map<?, ?>) value).entrySet().iterator().next();
+        return Collections.singletonMap(OLDER_TAGS.get(typed.getKey()), respeltContent(typed.getValue()));
+    }
+
+    private static @Nullable Object respeltContent(@Nullable Object content) {
+        if (content instanceof Map<?, ?> members) {
+            Map<Object, @Nullable Object> respelt = new LinkedHashMap<>(members);
+            respelt.replaceAll((name, value) -> respelt(value));
+            return respelt;
+        }
+        return content instanceof List<?> list
+                ? list.stream().map(DynamoValues::respelt).toList()
+                : content;
+    }
 
     /**
      * Whether all attributes name their type. No item as plain JSON looks so, because its key is a text, a number or a

@@ -44,7 +44,9 @@ public final class JsonItems {
         if (map.size() == 1 && map.get("PutRequest") instanceof Map<?, ?> request) {
             inner = request;
         }
-        return inner.size() == 1 && inner.get(ITEM) instanceof Map<?, ?> item ? item : inner;
+        return inner.size() == 1 && inner.get(ITEM) instanceof Map<?, ?> item
+                ? item
+                : DynamoValues.withUsualTags(inner);
     }
 
     private static Map<String, @Nullable Object> plain(Map<?, ?> item) {

@@ -30,6 +30,11 @@ public interface Progress {
     /** Writes a line of its own, for something that must not get lost. */
     void note(String line);
 
+    /** Whether the user has asked to stop. Any thread may ask. */
+    default boolean isStopped() {
+        return false;
+    }
+
     /** The operation has ended, well or not, after that many rows. */
     void end(long rows);
 

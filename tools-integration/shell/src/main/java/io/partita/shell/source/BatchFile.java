@@ -1,19 +1,11 @@
 package io.partita.shell.source;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.partita.shell.json.JsonValues;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
-import java.io.Writer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,31 +16,15 @@ final class BatchFile {
     private BatchFile() {}
 
     /**
-     * Opens the items of the named table, or of the file's only table. Another table may follow anywhere, so a long file
-     * is copied to a temporary file and read twice.
+     * Opens the items of the named table, or of the file's only table.
      *
+     * @param again the same file, which is read to its end, because another table may follow anywhere
      * @throws IOException if the file has several tables, and none of that name
      */
-    static RecordSource open(FileSample sample, JsonLayout layout, String table, JsonRecordMaker records)
+    static RecordSource open(
+            FileSample sample, FileSample again, JsonLayout layout, String table, JsonRecordMaker records)
             throws IOException {
-        if (sample.isAll()) {
-            return items(sample.content(), tables(new StringReader(sample.text()), layout), layout, table, records);
-        }
-        FileChannel copy = FileChannel.open(
-                Files.createTempFile("partita-import", ".json"),
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
-        try {
-            Writer spool = Channels.newWriter(copy, UTF_8);
-            sample.content().transferTo(spool);
-            spool.flush();
-            Set<String> tables = tables(Channels.newReader(copy.position(0), UTF_8), layout);
-            return items(Channels.newReader(copy.position(0), UTF_8), tables, layout, table, records);
-        } catch (IOException | RuntimeException e) {
-            copy.close();
-            throw e;
-        }
+        return items(sample.content(), tables(again.content(), layout), layout, table, records);
     }
 
     private static Set<String> tables(Reader text, JsonLayout layout) throws IOException {

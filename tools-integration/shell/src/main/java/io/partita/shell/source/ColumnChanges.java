@@ -8,8 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes the fields of a CSV column whose values are not what they spell, such as the version 1.10 read as 1.1. It sees
- * every record, also those after the sample, and keeps the first field of each kind.
+ * Notes the fields of a CSV column whose values are not what they spell, such as N/A read as NULL. It keeps the first field of each kind.
  */
 final class ColumnChanges {
     private enum ChangeKind {
@@ -26,7 +25,7 @@ final class ColumnChanges {
         this.column = column;
     }
 
-    /** Looks at a field that was read as a number, or as a missing one, although no type was given. */
+    /** Looks at a field that was read as a missing number, or as a number although no type was given. */
     void guessedType(String text, @Nullable BigDecimal number, DecimalStyle style, long line) {
         ChangeKind kind = number == null ? ChangeKind.NULL_WORD : ChangeKind.SPELLING;
         if (!notes.containsKey(kind) && (number == null || losesSpelling(text, style))) {

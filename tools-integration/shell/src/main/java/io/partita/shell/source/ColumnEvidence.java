@@ -1,8 +1,12 @@
 package io.partita.shell.source;
 
 import io.partita.shell.json.JsonValues;
+import java.math.BigDecimal;
+import java.time.YearMonth;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the fields of a column look like, as far as they were seen. */
@@ -20,7 +24,24 @@ final class ColumnEvidence {
             Pattern.compile("\\d{1,2}([./-])\\d{1,2}\\1(\\d{4}|\\d{2})( .*)?|\\d{4}([/.])\\d{1,2}\\4\\d{1,2}( .*)?"
                     + "|\\d{1,2}[ -]\\p{L}{3,9}[ -]\\d{2,4}( .*)?|\\p{L}{3,9} \\d{1,2}, \\d{4}( .*)?");
 
+    private static final Pattern DOTTED_DATE =
+            Pattern.compile("(\\d\\d?)\\.(\\d\\d?)\\.(\\d{4})( \\d\\d?:\\d\\d(:\\d\\d)?)?");
+
+    /** Programs write an exponent after a point, or with a sign. */
+    private static final Pattern CODE = Pattern.compile("\\d+[eE]\\d+");
+
+    private static final int MOST_DIGITS = 38;
+
+    /** A total may be the sum of values that had more digits than the file shows. */
+    private static final double SUM_TOLERANCE = 0.005;
+
     private long values;
+    private long dottedDates;
+    private long missingNumbers;
+    private int fewestDecimals = Integer.MAX_VALUE;
+    private int mostPaddedDecimals;
+    private @Nullable Sighting mostPadded;
+    private @Nullable Sighting firstCode;
     private long dates;
     private long texts;
     private long documents;
@@ -71,6 +92,7 @@ final class ColumnEvidence {
             firstOther = firstOther == null ? new Sighting(line, text) : firstOther;
         } else if (isMissingNumber(text)) {
             values--;
+            missingNumbers++;
             firstNull = firstNull == null && text.equalsIgnoreCase("null") ? new Sighting(line, text) : firstNull;
         } else if (isBoolean(text)) {
             booleans++;
@@ -80,10 +102,15 @@ final class ColumnEvidence {
     }
 
     private void addNumber(String text, long line) {
-        boolean point = DecimalStyle.POINT.number(text) != null;
-        boolean comma = DecimalStyle.COMMA.number(text) != null;
-        points.count(point, comma, text, line);
-        commas.count(comma, point, text, line);
+        BigDecimal withPoint = DecimalStyle.POINT.number(text);
+        BigDecimal withComma = DecimalStyle.COMMA.number(text);
+        boolean point = withPoint != null;
+        boolean comma = withComma != null;
+        points.count(withPoint, comma, text, line);
+        commas.count(withComma, point, text, line);
+        if (point) {
+            addSpelling(withPoint, text, line);
+        }
         if (point && comma) {
             boolean isWhole = text.indexOf('.') < 0 && text.indexOf(',') < 0;
             wholeNumbers += isWhole ? 1 : 0;
@@ -92,23 +119,81 @@ final class ColumnEvidence {
         } else if (!point && !comma) {
             boolean isDate = text.length() <= 40 && DATE.matcher(text).matches();
             dates += isDate ? 1 : 0;
+            dottedDates += isDate && isDottedDate(text) ? 1 : 0;
             measures += !isDate && text.length() <= 40 && MEASURE.matcher(text).matches() ? 1 : 0;
             firstOther = firstOther == null ? new Sighting(line, text) : firstOther;
         }
     }
 
+    private void addSpelling(BigDecimal number, String text, long line) {
+        boolean hasExponent = text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
+        if (firstCode == null
+                && (hasExponent
+                        ? CODE.matcher(text).matches()
+                        : number.precision() > MOST_DIGITS
+                                && number.stripTrailingZeros().precision() > MOST_DIGITS)) {
+            firstCode = new Sighting(line, text);
+        } else if (!hasExponent && number.scale() > 0 && text.indexOf(',') < 0) {
+            fewestDecimals = Math.min(fewestDecimals, number.scale());
+            if (text.endsWith("0") && number.scale() > mostPaddedDecimals) {
+                mostPaddedDecimals = number.scale();
+                mostPadded = new Sighting(line, text);
+            }
+        }
+    }
+
+    private static boolean isDottedDate(String text) {
+        Matcher parts = DOTTED_DATE.matcher(text);
+        if (!parts.matches()) {
+            return false;
+        }
+        int day = Integer.parseInt(parts.group(1));
+        int month = Integer.parseInt(parts.group(2));
+        return month >= 1
+                && month <= 12
+                && YearMonth.of(Integer.parseInt(parts.group(3)), month).isValidDay(day);
+    }
+
     /** How many fields are numbers in one of the styles. */
     private static final class NumberEvidence {
         private long all;
+        private double sum;
         /** The first that is none in the other style. */
         private @Nullable Sighting proof;
 
-        void count(boolean fits, boolean fitsOther, String text, long line) {
-            all += fits ? 1 : 0;
-            if (proof == null && fits && !fitsOther) {
-                proof = new Sighting(line, text);
+        void count(@Nullable BigDecimal number, boolean fitsOther, String text, long line) {
+            if (number != null) {
+                all++;
+                sum += number.doubleValue();
+                proof = proof == null && !fitsOther ? new Sighting(line, text) : proof;
             }
         }
+    }
+
+    /** Whether a field is the sum of at least two numbers of the column. */
+    boolean hasSum(String text) {
+        return Stream.of(DecimalStyle.values()).anyMatch(style -> {
+            BigDecimal total = style.number(text);
+            NumberEvidence seen = numbers(style);
+            return total != null
+                    && seen.all > 1
+                    && Math.abs(total.doubleValue() - seen.sum) < SUM_TOLERANCE * Math.abs(seen.sum);
+        });
+    }
+
+    /** Whether a number would lose what some field says. */
+    boolean hasCodes() {
+        return code() != null;
+    }
+
+    /** A code such as 12E3, a number of too many digits, or a version such as 1.10 beside 1.9. Amounts with zeros at the end all have as many decimals. */
+    private @Nullable Sighting code() {
+        return firstCode == null && mostPaddedDecimals > fewestDecimals ? mostPadded : firstCode;
+    }
+
+    /** Whether all fields are days such as 31.03.2026, perhaps with a time. */
+    boolean isDottedDates() {
+        return values > 0 && dottedDates == values && missingNumbers == 0;
     }
 
     private NumberEvidence numbers(DecimalStyle style) {
@@ -165,7 +250,7 @@ final class ColumnEvidence {
     @Nullable
     Sighting spoiler() {
         long best = Math.max(points.all, commas.all) + measures;
-        return firstOther != null && 2 * best >= values ? firstOther : null;
+        return 2 * best < values ? null : firstOther == null ? code() : firstOther;
     }
 
     /** The first of the dates, if all fields are dates whose texts do not sort by time; else null. */
@@ -192,7 +277,7 @@ final class ColumnEvidence {
         };
     }
 
-    private static boolean isNumber(String text) {
+    static boolean isNumber(String text) {
         return DecimalStyle.POINT.number(text) != null || DecimalStyle.COMMA.number(text) != null;
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** What the fields of a CSV column hold. */
 public enum ColumnType {
-    /** Found out from the first records. */
+    /** Found out from the records. */
     AUTO,
     TEXT,
     /** Exact, up to 38 digits. */

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column of a CSV file, which turns its fields into values.
  *
- * <p>A column of type AUTO decides by the sample that it is shown: if every value is a JSON map or list, it holds
- * those; if every value without quotes is a number or a boolean, those are read as such, and those in quotes as
- * text; otherwise everything is text. Thus {@code 007} or one {@code soon} keep a column text. If the sample shows no
- * value, the first one that comes decides.
+ * <p>A column of type AUTO decides by all its fields: if every value is a JSON map or list, it holds those; if every value without
+ * quotes is a number or a boolean, those are read as such, and those in quotes as text; otherwise everything is text. Thus {@code 007}
+ * or one {@code soon} keep a column text.
  */
 final class CsvColumn {
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d{1,2})([./-])(\\d{1,2})\\2(\\d{4}|\\d{2})( .*|)");
@@ -97,18 +96,32 @@ final class CsvColumn {
     void settle(DecimalStyle style, boolean isAmbiguous) {
         decimals = style;
         isSignGuessed = !dialect.isSignGiven() && proof(style) == null;
-        if (type != ColumnType.AUTO || evidence.isEmpty()) {
+        if (type != ColumnType.AUTO) {
             found = type;
+        } else if (evidence.isEmpty()) {
+            found = ColumnType.TEXT;
         } else if (evidence.isDocuments()) {
             found = ColumnType.JSON;
+        } else if (evidence.isDottedDates()) {
+            found = ColumnType.DATE;
         } else {
-            found = evidence.isLiterals(style) && !isAmbiguous ? ColumnType.NUMBER : ColumnType.TEXT;
+            found = evidence.isLiterals(style) && !isAmbiguous && !evidence.hasCodes()
+                    ? ColumnType.NUMBER
+                    : ColumnType.TEXT;
         }
     }
 
     /** Whether the column was read as text by its look. */
     boolean isFoundText() {
         return type == ColumnType.AUTO && found == ColumnType.TEXT;
+    }
+
+    boolean isFoundDate() {
+        return type == ColumnType.AUTO && found == ColumnType.DATE;
+    }
+
+    boolean isDeclaredText() {
+        return type == ColumnType.TEXT;
     }
 
     /** Whether fields have to be numbers because the caller says so. */
@@ -135,16 +148,13 @@ final class CsvColumn {
         if (dialect.isNull(field)) {
             return null;
         }
-        if (type == ColumnType.AUTO) {
-            return found(field, line);
-        }
         String text = field.content();
-        return switch (type) {
+        return switch (found) {
             case AUTO, TEXT -> text;
-            case NUMBER -> number(text, line, "");
+            case NUMBER -> type == ColumnType.AUTO ? literal(field, line) : number(text, line);
             case DATE -> date(text);
             case BOOLEAN -> truth(text);
-            case JSON -> json(text);
+            case JSON -> dialect.quotes() == QuoteStyle.EVERYWHERE ? DynamoValues.untyped(json(text)) : json(text);
             case BINARY -> binary(text);
             case STRING_SET -> set("SS", text);
             case NUMBER_SET -> set("NS", text);
@@ -152,33 +162,21 @@ final class CsvColumn {
         };
     }
 
-    private @Nullable Object found(CsvField field, long line) {
-        if (found == ColumnType.AUTO) {
-            sample(field, line);
-            settle(decimals, false);
-        }
+    private @Nullable Object literal(CsvField field, long line) {
         String text = field.content();
-        if (found == ColumnType.JSON) {
-            Object value = json(text);
-            return dialect.quotes() == QuoteStyle.EVERYWHERE ? DynamoValues.untyped(value) : value;
-        } else if (found == ColumnType.TEXT || dialect.quotes().saysText(field, dialect.separator())) {
+        if (dialect.quotes().saysText(field, dialect.separator())) {
             return text;
-        } else if (ColumnEvidence.isBoolean(text)) {
-            return text.equalsIgnoreCase("true");
         }
-        return number(
-                text,
-                line,
-                ", as all values before it are; " + ColumnType.TEXT.optionFor(name) + " reads the column as text");
+        return ColumnEvidence.isBoolean(text) ? (Object) text.equalsIgnoreCase("true") : number(text, line);
     }
 
-    private @Nullable BigDecimal number(String text, long line, String advice) {
+    private @Nullable BigDecimal number(String text, long line) {
         BigDecimal number = decimals.number(type == ColumnType.NUMBER ? withoutZeros(text) : text);
         if (number == null && !ColumnEvidence.isMissingNumber(text)) {
             throw new IllegalArgumentException(
-                    column() + ColumnEvidence.excerpt(text) + " is not a number" + advice + style(text));
+                    column() + ColumnEvidence.excerpt(text) + " is not a number" + style(text));
         }
-        if (type == ColumnType.AUTO) {
+        if (type == ColumnType.AUTO || number == null) {
             changes.guessedType(text, number, decimals, line);
         }
         if (isSignGuessed && number != null) {

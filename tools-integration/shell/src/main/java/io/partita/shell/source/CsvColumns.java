@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a CSV file: named by its header, and typed by a sample of its records. */
+/** The columns of a CSV file: named by its header, and typed by its records. */
 final class CsvColumns {
     private final List<String> written;
     private final List<String> names;
@@ -38,18 +39,13 @@ final class CsvColumns {
         this.names = written.stream().map(this::spelled).toList();
         this.dialect = dialect;
         nameColumns(sample);
-        for (CsvRecord record : sample) {
-            if (record.fields().size() >= columns.size()) {
-                sample(record);
-            }
-        }
-        settle();
     }
 
     /** Numbers the names that the header repeats, and names the columns that have values but no name. Surveys have both. */
     private List<String> distinct(List<String> header, Collection<CsvRecord> sample) throws IOException {
         if (options.columns().isEmpty()
-                && header.size() > 2
+                && header.size() > 1
+                && !header.get(0).isEmpty()
                 && header.stream().skip(1).allMatch(String::isEmpty)
                 && hasData(1, sample)) {
             throw new IOException(
@@ -159,7 +155,16 @@ final class CsvColumns {
         return true;
     }
 
-    private void sample(CsvRecord record) {
+    /** Whether a record has, in some column, the sum of the records that were sampled. */
+    boolean haveSumIn(CsvRecord record) {
+        return IntStream.range(0, columns.size())
+                .anyMatch(i -> columns.get(i) != null
+                        && columns.get(i)
+                                .evidence()
+                                .hasSum(record.fields().get(i).content()));
+    }
+
+    void sample(CsvRecord record) {
         for (int i = 0; i < columns.size(); i++) {
             CsvColumn column = columns.get(i);
             if (column != null) {
@@ -168,7 +173,8 @@ final class CsvColumns {
         }
     }
 
-    private void settle() throws IOException {
+    /** Decides what the columns hold, after the last record. */
+    void settle() throws IOException {
         DecimalStyle common = options.decimals() != null ? options.decimals() : commonStyle();
         boolean isComma = options.decimals() == null && common == DecimalStyle.COMMA;
         for (CsvColumn column : columns) {
@@ -215,12 +221,19 @@ final class CsvColumns {
     }
 
     private void note(CsvColumn column, @Nullable Sighting unsure) {
-        if (!column.isFoundText() && !column.evidence().isQuotedNumbers()) {
+        String name = column.name();
+        Sighting date = column.evidence().unsortedDate();
+        if (column.isFoundDate()) {
+            notes.add("column " + name + " has dates such as " + ColumnEvidence.excerpt(date.text())
+                    + ", which were read as day, month and year; " + ColumnType.TEXT.optionFor(name)
+                    + " keeps the text");
+            return;
+        } else if (!column.isFoundText()
+                && !column.evidence().isQuotedNumbers()
+                && !(column.isDeclaredText() && date != null)) {
             return;
         }
-        String name = column.name();
         Sighting spoiler = column.evidence().spoiler();
-        Sighting date = column.evidence().unsortedDate();
         Sighting nullWord = column.evidence().nullWord();
         if (unsure != null) {
             notes.add("column " + name + " was read as text: " + question(unsure));
@@ -230,7 +243,7 @@ final class CsvColumns {
         } else if (date != null) {
             notes.add("column " + name + " has dates such as " + ColumnEvidence.excerpt(date.text())
                     + ". They were read as text and do not sort by time; dates such as 2024-01-31 do"
-                    + (date.text().matches("\\d\\d?\\.\\d\\d?\\.\\d{4}.*")
+                    + (column.evidence().isDottedDates()
                             ? ", and " + ColumnType.DATE.optionFor(name) + " stores them so"
                             : ""));
         } else if (spoiler != null) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ record CsvLayout(char separator, int above, int columns, double agreement) {
         return line.matches() ? line.group(1).charAt(0) : null;
     }
 
-    /** The layout that fits best: most records have as many fields as the header, and then the most fields. */
+    /** The layout that fits best: most records have as many fields as the header. Of two such, commas are more likely text or decimals. */
     static CsvLayout of(List<Line> lines) {
         CsvLayout best = of(lines, SEPARATORS[0]);
         for (int i = 1; i < SEPARATORS.length; i++) {
@@ -41,7 +42,7 @@ record CsvLayout(char separator, int above, int columns, double agreement) {
             boolean fits = other.columns > 1 && other.agreement > 0;
             boolean better = best.columns <= 1
                     || other.agreement > best.agreement
-                    || (other.agreement == best.agreement && other.columns > best.columns);
+                    || (other.agreement == best.agreement && (best.separator == ',' || other.columns > best.columns));
             best = fits && better ? other : best;
         }
         return best;
@@ -91,19 +92,42 @@ record CsvLayout(char separator, int above, int columns, double agreement) {
     }
 
     /**
-     * The record that names the columns: the first, unless that has hardly any fields, and one that can only be a header
-     * follows. Where just one name is missing, it is that of the row names, and the first record is the header.
+     * The record that names the columns: the first, unless that ends early, and one that can only be a header follows. Where a title has nearly
+     * as many fields, numbers must stand below that header.
      */
     private static int header(List<CsvRecord> records, int columns) {
-        if (records.isEmpty() || !isAbove(records.get(0), columns)) {
-            return 0;
-        }
-        for (int i = 1; i < Math.min(records.size(), MOST_ABOVE); i++) {
-            if (!isAbove(records.get(i), columns)) {
-                return isHeader(records.get(i), columns) ? i : 0;
+        for (int i = 0; i < Math.min(records.size(), MOST_ABOVE); i++) {
+            CsvRecord record = records.get(i);
+            if (record.width() >= columns) {
+                boolean isEvident = records.stream().limit(i).allMatch(above -> isAbove(above, columns))
+                        || hasNumbersBelow(records, i);
+                return isEvident && isHeader(record, columns) ? i : firstWide(records, columns);
             }
         }
-        return 0;
+        return firstWide(records, columns);
+    }
+
+    /** A header may lack its last name. */
+    private static int firstWide(List<CsvRecord> records, int columns) {
+        int above = (int) records.stream()
+                .limit(MOST_ABOVE)
+                .takeWhile(record -> isAbove(record, columns))
+                .count();
+        return above < records.size() && isHeader(records.get(above), columns) ? above : 0;
+    }
+
+    private static boolean hasNumbersBelow(List<CsvRecord> records, int header) {
+        List<CsvRecord> below = records.subList(header + 1, records.size());
+        return !below.isEmpty()
+                && IntStream.range(0, records.get(header).width())
+                        .anyMatch(column ->
+                                !records.get(header).fields().get(column).isAbsent()
+                                        && below.stream()
+                                                .allMatch(record ->
+                                                        column < record.fields().size()
+                                                                && ColumnEvidence.isNumber(record.fields()
+                                                                        .get(column)
+                                                                        .content())));
     }
 
     private static boolean isAbove(CsvRecord record, int columns) {
@@ -114,8 +138,7 @@ record CsvLayout(char separator, int above, int columns, double agreement) {
         Set<String> names = new HashSet<>();
         for (CsvField field : record.fields()) {
             String name = field.content();
-            boolean isValue = DecimalStyle.POINT.number(name) != null || DecimalStyle.COMMA.number(name) != null;
-            if (!name.isEmpty() && (isValue || !names.add(name))) {
+            if (!name.isEmpty() && (ColumnEvidence.isNumber(name) || !names.add(name))) {
                 return false;
             }
         }

@@ -8,7 +8,10 @@ public enum FileForm {
     /** A JSON object a line; also lists of objects, and objects over several lines. */
     JSONL,
     /** Items whose values name their types, in any of the forms in which AWS writes them. */
-    DYNAMODB_JSON;
+    DYNAMODB_JSON,
+    PARQUET,
+    /** A workbook of Excel, which only an import reads. */
+    XLSX;
 
     /**
      * The form that a file name tells, also behind {@code .gz}.
@@ -23,6 +26,9 @@ public enum FileForm {
         if (ending.endsWith(".jsonl") || ending.endsWith(".ndjson") || ending.endsWith(".json")) {
             return JSONL;
         }
+        if (name.toLowerCase(Locale.ROOT).endsWith(".parquet")) {
+            return PARQUET;
+        }
         throw new IllegalArgumentException("the name " + name + " does not show the format; add --format");
     }
 
@@ -36,9 +42,10 @@ public enum FileForm {
             case "csv", "tsv" -> CSV;
             case "jsonl", "json", "ndjson" -> JSONL;
             case "dynamodb-json", "dynamodb_json" -> DYNAMODB_JSON;
+            case "parquet" -> PARQUET;
             default ->
                 throw new IllegalArgumentException(
-                        "there is no format \"" + name + "\"; there are csv, jsonl and dynamodb-json");
+                        "there is no format \"" + name + "\"; there are csv, jsonl, dynamodb-json and parquet");
         };
     }
 }

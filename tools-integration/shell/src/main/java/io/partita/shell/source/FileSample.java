@@ -3,6 +3,7 @@ package io.partita.shell.source;
 import io.partita.shell.encoding.EncodedText;
 import io.partita.shell.encoding.UnreadableFileException;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content the whole text, from its first character
  */
-public record FileSample(String text, Reader content) {
+public record FileSample(String text, Reader content) implements Closeable {
     /** How many characters of a file are looked at. */
     public static final int LENGTH = 1 << 20;
 
@@ -41,5 +42,10 @@ public record FileSample(String text, Reader content) {
     /** Whether the file has nothing after it. */
     boolean isAll() {
         return text.length() < LENGTH;
+    }
+
+    @Override
+    public void close() throws IOException {
+        content.close();
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ForeignFormat {
     /** Ends the refusal of a file that is no text. */
     static final String BINARY_FILES =
-            ". Unpack an archive first, and save a workbook or another binary file as CSV UTF-8";
+            ". Unpack an archive first, and save an older workbook or another binary file as .xlsx or CSV UTF-8";
 
     private static final int MOST_LISTS = 5;
     private static final String TEMPLATE =

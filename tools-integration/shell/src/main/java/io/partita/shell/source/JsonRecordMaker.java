@@ -25,6 +25,10 @@ final class JsonRecordMaker {
         });
     }
 
+    boolean reads(String attribute) {
+        return columns.isEmpty() || columns.contains(attribute);
+    }
+
     private static @Nullable String setType(ColumnType type) {
         return switch (type) {
             case STRING_SET -> "SS";
@@ -41,13 +45,21 @@ final class JsonRecordMaker {
      */
     SourceRecord record(long line, @Nullable Object object) {
         try {
-            Map<String, @Nullable Object> attributes = JsonItems.attributes(object);
+            return record(line, JsonItems.attributes(object), JsonItems.isAsStored(object));
+        } catch (IllegalArgumentException e) {
+            return new SourceRecord.Malformed(line, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The record of attributes that have their types already. It changes the map. */
+    SourceRecord record(long line, Map<String, @Nullable Object> attributes, boolean isAsStored) {
+        try {
             if (!columns.isEmpty()) {
                 attributes.keySet().retainAll(columns);
             }
             types.forEach((name, type) ->
                     attributes.computeIfPresent(name, (sameName, value) -> declared(sameName, type, value)));
-            return new SourceRecord.Item(line, attributes, JsonItems.isAsStored(object));
+            return new SourceRecord.Item(line, attributes, isAsStored);
         } catch (IllegalArgumentException e) {
             return new SourceRecord.Malformed(line, String.valueOf(e.getMessage()));
         }

@@ -18,6 +18,11 @@ public interface RecordSource extends Closeable {
     @Nullable
     SourceRecord next() throws IOException;
 
+    /** The columns that the file names before its records, also those without a value. */
+    default List<String> columns() {
+        return List.of();
+    }
+
     /** What a person should know of how the file was understood. Reading records can add notes. */
     default List<String> notes() {
         return List.of();

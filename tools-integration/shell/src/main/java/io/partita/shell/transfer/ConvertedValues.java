@@ -17,7 +17,9 @@ import java.util.regex.Pattern;
 /** Finds the values of a document table that its declared columns would convert if they were written again. */
 final class ConvertedValues {
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
-    private static final Pattern TIMESTAMP =
+
+    /** A timestamp as a declared column stores it. */
+    static final Pattern TIMESTAMP =
             Pattern.compile(DATE + "T\\d\\d:\\d\\d:\\d\\d(\\.\\d{3}(\\d{0,2}[1-9])?Z|\\.\\d{0,5}[1-9])?");
 
     private final Map<String, Integer> jdbcTypes = new HashMap<>();

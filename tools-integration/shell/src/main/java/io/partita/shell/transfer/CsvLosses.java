@@ -2,7 +2,6 @@ package io.partita.shell.transfer;
 
 import io.partita.shell.json.JsonValues;
 import io.partita.shell.source.ColumnType;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -22,8 +21,8 @@ final class CsvLosses {
     private static final class SeenValues {
         private final Set<ColumnType> types = EnumSet.noneOf(ColumnType.class);
 
-        /** An import judges by the first values, so it may take such a column for maps and lists. */
-        private boolean beginsWithJsonText;
+        /** An import takes such a column for maps and lists. */
+        private boolean isAllJsonText = true;
 
         private boolean hasNestedLoss;
     }
@@ -33,32 +32,13 @@ final class CsvLosses {
             return;
         }
         SeenValues column = columns.computeIfAbsent(name, unused -> new SeenValues());
-        if (column.types.isEmpty() && value instanceof String text) {
-            column.beginsWithJsonText = JsonValues.isDocument(text);
-        }
-        ColumnType type = type(value);
+        column.isAllJsonText = column.isAllJsonText && value instanceof String text && JsonValues.isDocument(text);
+        ColumnType type = ProposedType.of(value).readAs();
         column.types.add(type);
         column.hasNestedLoss |= type == ColumnType.JSON && hasSetOrBinary(value);
     }
 
-    private static ColumnType type(Object value) {
-        if (value instanceof Set<?> set && !set.isEmpty()) {
-            Object element = set.iterator().next();
-            if (element instanceof BigDecimal) {
-                return ColumnType.NUMBER_SET;
-            }
-            return element instanceof byte[] ? ColumnType.BINARY_SET : ColumnType.STRING_SET;
-        } else if (value instanceof Map || value instanceof List) {
-            return ColumnType.JSON;
-        } else if (value instanceof Number) {
-            return ColumnType.NUMBER;
-        } else if (value instanceof Boolean) {
-            return ColumnType.BOOLEAN;
-        }
-        return value instanceof byte[] ? ColumnType.BINARY : ColumnType.TEXT;
-    }
-
-    private static boolean hasSetOrBinary(@Nullable Object value) {
+    static boolean hasSetOrBinary(@Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.values().stream().anyMatch(CsvLosses::hasSetOrBinary);
         } else if (value instanceof List<?> list) {
@@ -72,7 +52,7 @@ final class CsvLosses {
         List<String> notes = new ArrayList<>();
         List<String> needed = new ArrayList<>();
         columns.forEach((name, column) -> {
-            boolean isPlain = SCALARS.containsAll(column.types) && !column.beginsWithJsonText;
+            boolean isPlain = SCALARS.containsAll(column.types) && !column.isAllJsonText;
             String types = column.types.stream().map(ColumnType::word).collect(Collectors.joining(", "));
             if (!isPlain && column.types.size() > 1) {
                 notes.add("column " + name + " has several types (" + types

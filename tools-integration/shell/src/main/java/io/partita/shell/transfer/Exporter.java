@@ -9,6 +9,7 @@ import io.partita.shell.session.CellReader;
 import io.partita.shell.session.StatementWarnings;
 import io.partita.shell.source.FileForm;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -242,6 +243,9 @@ public final class Exporter {
 
     private void wroteRow() throws IOException {
         rows++;
+        if (progress.isStopped()) {
+            throw new InterruptedIOException("the export was stopped");
+        }
         if (rows % ROWS_BETWEEN_CHECKS == 0) {
             checkOutput();
         }

@@ -5,7 +5,7 @@ package io.partita.shell.transfer;
  *
  * @param connections that write at the same time
  * @param batchItems items in one batch of a connection
- * @param maxFailures how many records may fail before the import stops; negative for any number
+ * @param maxFailures how many records may fail before the import stops; negative for any number. With 0, Partita's engine takes all records or none
  */
 public record ImportOptions(String table, ConflictRule conflict, int connections, int batchItems, long maxFailures) {
     public static final int DEFAULT_BATCH_ITEMS = 250;

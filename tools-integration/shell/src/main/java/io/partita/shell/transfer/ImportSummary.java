@@ -7,9 +7,26 @@ import java.util.Locale;
  *
  * @param skipped records whose key was in the table already, under {@link ConflictRule#SKIP}
  * @param failed records that were not written, each reported with its line
- * @param stopped whether it ended before the file did, because too many failed
  */
-public record ImportSummary(long written, long skipped, long failed, boolean stopped) {
+public record ImportSummary(long written, long skipped, long failed, Ending ending) {
+    /** Why an import has ended. */
+    public enum Ending {
+        END_OF_FILE(""),
+        /** A record has failed, and the table is unchanged. */
+        REFUSED("; the table is unchanged. --max-errors -1 writes the other records"),
+        TOO_MANY_FAILURES("; stopped after too many failures, and the written items stay"),
+        STOPPED("; stopped");
+
+        private final String text;
+
+        Ending(String text) {
+            this.text = text;
+        }
+    }
+
+    public boolean isComplete() {
+        return failed == 0 && ending == Ending.END_OF_FILE;
+    }
 
     /** {@code 12,345 items written, 2 skipped, 1 line failed}. */
     @Override
@@ -21,7 +38,7 @@ public record ImportSummary(long written, long skipped, long failed, boolean sto
         if (failed > 0) {
             text.append(", ").append(counted(failed, "line")).append(" failed");
         }
-        return stopped ? text.append("; stopped after too many failures").toString() : text.toString();
+        return text.append(ending.text).toString();
     }
 
     private static String counted(long count, String noun) {

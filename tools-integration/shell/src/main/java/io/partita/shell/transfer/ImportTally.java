@@ -42,7 +42,7 @@ final class ImportTally {
         return failures.poll();
     }
 
-    ImportSummary summary(boolean stopped) {
-        return new ImportSummary(written.sum(), skipped.sum(), failed.sum(), stopped);
+    ImportSummary summary(ImportSummary.Ending ending) {
+        return new ImportSummary(written.sum(), skipped.sum(), failed.sum(), ending);
     }
 }

@@ -8,102 +8,115 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes batches over a connection of its own, until it takes an empty one. What a batch could not write is tried
- * again item by item, so that each failure is found and is reported with its own reason and line.
+ * Writes batches over one connection. With auto-commit, what a batch could not write is tried again item by item, so that each failure
+ * has its own reason and line. In a transaction, the first failure ends the work. One thread writes, and another may stop it.
  */
-final class ImportWorker implements Runnable {
+final class ImportWorker {
     private final Connection connection;
+    private final boolean isInTransaction;
     private final ImportOptions options;
     private final JsonColumns json;
-    private final BlockingQueue<List<Item>> batches;
+    private final boolean canKeepValues;
     private final ImportTally tally;
-    private @Nullable Boolean canKeepValues;
+    private volatile boolean isStopped;
+    private @Nullable Statement running;
 
     ImportWorker(
-            Connection connection,
-            ImportOptions options,
-            JsonColumns json,
-            BlockingQueue<List<Item>> batches,
-            ImportTally tally) {
+            Connection connection, ImportOptions options, JsonColumns json, boolean canKeepValues, ImportTally tally)
+            throws SQLException {
         this.connection = connection;
+        this.isInTransaction = !connection.getAutoCommit();
         this.options = options;
         this.json = json;
-        this.batches = batches;
+        this.canKeepValues = canKeepValues;
         this.tally = tally;
     }
 
-    @Override
-    public void run() {
-        try {
-            for (List<Item> batch = batches.take(); !batch.isEmpty(); batch = batches.take()) {
-                write(batch);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (SQLException e) {
-            throw new IllegalStateException("cannot write to " + options.table() + ": " + e.getMessage(), e);
-        }
-    }
-
     /** Writes the runs of items that need the same statement, in their order. */
-    private void write(List<Item> batch) throws SQLException {
+    void write(List<Item> batch) throws SQLException {
         int start = 0;
-        for (int end = 1; end <= batch.size(); end++) {
+        for (int end = 1; end <= batch.size() && !isStopped; end++) {
             boolean keepsValues = keepsValues(batch.get(start));
             if (end == batch.size() || keepsValues(batch.get(end)) != keepsValues) {
                 try (PreparedStatement insert =
                         connection.prepareStatement(options.conflict().statement(options.table(), keepsValues))) {
-                    write(insert, batch.subList(start, end));
+                    setRunning(insert);
+                    try {
+                        write(insert, batch.subList(start, end));
+                    } finally {
+                        setRunning(null);
+                    }
                 }
                 start = end;
             }
         }
     }
 
-    private boolean keepsValues(Item item) throws SQLException {
-        if (item.isAsStored() && canKeepValues == null) {
-            canKeepValues = ConvertedValues.canStay(connection, options.table());
-        }
-        return item.isAsStored() && Boolean.TRUE.equals(canKeepValues);
+    private synchronized void setRunning(@Nullable Statement statement) {
+        running = statement;
     }
 
-    private Map<?, ?> parameter(Item item) throws SQLException {
+    synchronized void stop() throws SQLException {
+        isStopped = true;
+        if (running != null) {
+            running.cancel();
+        }
+    }
+
+    private boolean keepsValues(Item item) {
+        return canKeepValues && item.isAsStored();
+    }
+
+    private Map<?, ?> parameter(Item item) {
         return keepsValues(item) ? item.attributes() : json.quoted(item.attributes());
     }
 
     private void write(PreparedStatement insert, List<Item> batch) {
         int[] counts;
+        int added = 0;
+        SQLException failure = null;
         try {
-            for (Item item : batch) {
-                insert.setObject(1, parameter(item));
+            for (; added < batch.size(); added++) {
+                insert.setObject(1, parameter(batch.get(added)));
                 insert.addBatch();
             }
             counts = insert.executeBatch();
-        } catch (BatchUpdateException e) {
-            counts = e.getUpdateCounts();
         } catch (SQLException e) {
-            counts = new int[0];
+            failure = e;
+            counts = e instanceof BatchUpdateException partial ? partial.getUpdateCounts() : new int[0];
         }
         for (int i = 0; i < batch.size(); i++) {
             if (i < counts.length && counts[i] != Statement.EXECUTE_FAILED) {
                 count(counts[i]);
-            } else {
+            } else if (!isInTransaction) {
                 writeOne(insert, batch.get(i));
+            } else if (failure != null) {
+                fail(batch.get(added < batch.size() ? added : i), failure);
+                isStopped = true;
+                return;
             }
         }
     }
 
     private void writeOne(PreparedStatement insert, Item item) {
         try {
-            insert.clearBatch();
-            insert.setObject(1, parameter(item));
-            count(insert.executeUpdate());
+            if (!isStopped) {
+                insert.clearBatch();
+                insert.setObject(1, parameter(item));
+                count(insert.executeUpdate());
+            }
         } catch (SQLException e) {
-            tally.failed(item.line(), e.getMessage() + advice(e));
+            fail(item, e);
+        }
+    }
+
+    private void fail(Item item, SQLException failure) {
+        if (!isStopped) {
+            SQLException own = failure.getNextException() == null ? failure : failure.getNextException();
+            tally.failed(item.line(), own.getMessage() + advice(own));
         }
     }
 
@@ -116,6 +129,10 @@ final class ImportWorker implements Runnable {
     }
 
     private static String advice(SQLException failure) {
-        return "23505".equals(failure.getSQLState()) ? "; see --on-conflict" : "";
+        return switch (String.valueOf(failure.getSQLState())) {
+            case "23505" -> "; see --on-conflict";
+            case "54P04" -> "; -P atomicStatements=false imports in parts";
+            default -> "";
+        };
     }
 }

@@ -1,27 +1,36 @@
 package io.partita.shell.transfer;
 
 import io.partita.shell.source.ColumnType;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A table to make: its key as it is written on the command line, {@code country:string,id:number}.
+ * A table that an import creates: a document table with a key, or else a SQL table with the columns of the file.
  *
- * @param keys partition key, and sort key if there is one; none for a table that keeps every row
+ * @param keys the partition key of a document table, and its sort key if there is one
+ * @param primaryKey of a SQL table; none for one that keeps every record
+ * @param types those that the user has chosen for columns of a SQL table, in place of the proposed ones
  */
-public record NewTable(String table, List<KeyColumn> keys) {
-    /** The table declares only one of the file's columns, and must take the others too. */
-    private static final String OPEN_COLUMNS = " WITH (columns = 'open')";
+public record NewTable(String table, List<KeyColumn> keys, List<String> primaryKey, Map<String, ProposedType> types) {
+    /** The table is open, so it keeps the attributes that it does not declare. */
+    private static final int MOST_DECLARED = 250;
 
-    private static final Set<ColumnType> KEY_TYPES = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY);
+    /** The dialect postgresql cuts longer names. */
+    private static final int LONGEST_NAME = 63;
+
+    static final Set<ColumnType> KEY_TYPES = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY);
 
     /**
      * A key attribute.
@@ -36,6 +45,12 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     public NewTable {
         keys = List.copyOf(keys);
+        primaryKey = List.copyOf(primaryKey);
+        types = Map.copyOf(types);
+    }
+
+    public NewTable(String table, List<KeyColumn> keys) {
+        this(table, keys, List.of(), Map.of());
     }
 
     /**
@@ -71,34 +86,45 @@ public record NewTable(String table, List<KeyColumn> keys) {
             ColumnType type = key.type() == ColumnType.AUTO ? offered.apply(key.name()) : key.type();
             typed.add(KEY_TYPES.contains(type) ? new KeyColumn(key.name(), type) : key);
         }
-        return new NewTable(table, typed);
+        return new NewTable(table, typed, primaryKey, types);
     }
 
-    /** The statement that makes the table, unless it is there. */
-    public String statement() {
+    /** The statement that creates the table for a file. */
+    String statement(FileSurvey file) {
+        if (!keys.isEmpty()) {
+            return statement();
+        }
+        Stream<String> key = Stream.of(primaryKey)
+                .filter(names -> !names.isEmpty())
+                .map(names ->
+                        names.stream().map(SqlName::quoted).collect(Collectors.joining(", ", "PRIMARY KEY (", ")")));
+        Stream<String> columns = declarable(file).stream()
+                .map(column -> SqlName.quoted(column.name()) + " "
+                        + types.getOrDefault(column.name(), column.type()).sqlName());
+        return Stream.concat(columns, key)
+                .collect(Collectors.joining(
+                        ", ", "CREATE TABLE " + SqlName.quoted(table) + " (", ") WITH (columns = 'open')"));
+    }
+
+    /** The statement that creates a document table. */
+    String statement() {
         return keys.stream()
                 .map(key -> SqlName.quoted(key.name()) + " " + typeName(key.typeOrText())
                         + (key.equals(keys.get(0)) ? " PARTITION KEY" : " SORT KEY"))
                 .collect(Collectors.joining(", ", "CREATE TABLE IF NOT EXISTS " + SqlName.quoted(table) + " (", ")"));
     }
 
-    /** Makes the table, unless it is there. */
-    public void create(Connection connection, KeySample records) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(keys.isEmpty() ? withoutKey(records) + OPEN_COLUMNS : statement());
-        }
-    }
-
-    /** Its one declared column spreads the rows over partitions. A column named id would become the primary key. */
-    private String withoutKey(KeySample records) throws SQLException {
-        String column = records.names().stream()
-                .filter(name -> !name.equalsIgnoreCase("id"))
-                .findFirst()
-                .orElseThrow(() ->
-                        new SQLException("the file has no column by which to spread its rows; name a key with --key"));
-        ColumnType type = records.typeOf(column);
-        return "CREATE TABLE IF NOT EXISTS " + SqlName.quoted(table) + " (" + SqlName.quoted(column) + " "
-                + (type == ColumnType.AUTO ? "ANY" : typeName(type)) + ")";
+    /** The columns of a file that a SQL table declares. One that differs from another only in case would take the other's values. */
+    public static List<ColumnProfile> declarable(FileSurvey file) {
+        Map<String, Long> alike = file.columns().stream()
+                .collect(
+                        Collectors.groupingBy(column -> column.name().toLowerCase(Locale.ROOT), Collectors.counting()));
+        return file.columns().stream()
+                .filter(column -> alike.get(column.name().toLowerCase(Locale.ROOT)) == 1)
+                .filter(column -> !column.name().isEmpty()
+                        && column.name().getBytes(StandardCharsets.UTF_8).length <= LONGEST_NAME)
+                .limit(MOST_DECLARED)
+                .toList();
     }
 
     /** Removes the table, which was made for items of which none could be written; if others wrote any, it stays. */
@@ -117,13 +143,12 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     /** What the table will demand of its items. */
     public TableKey key() {
-        List<String> names = keys.stream().map(KeyColumn::name).toList();
-        return new TableKey(
-                names,
-                keys.stream()
-                        .collect(Collectors.toMap(KeyColumn::name, KeyColumn::typeOrText, (first, second) -> first)),
-                names,
-                Set.copyOf(names));
+        List<String> names =
+                keys.isEmpty() ? primaryKey : keys.stream().map(KeyColumn::name).toList();
+        Map<String, ColumnType> demanded = new HashMap<>();
+        keys.forEach(key -> demanded.putIfAbsent(key.name(), key.typeOrText()));
+        types.forEach((name, type) -> demanded.put(name, type.readAs()));
+        return new TableKey(names, demanded, names, Set.copyOf(names));
     }
 
     /**

@@ -121,7 +121,8 @@ public record TableKey(
                     case "STRING SET", "SS" -> ColumnType.STRING_SET;
                     case "NUMBER SET", "NS" -> ColumnType.NUMBER_SET;
                     case "BINARY SET", "BS" -> ColumnType.BINARY_SET;
-                    case "MAP", "STRUCT", "JSON", "M", "LIST", "ARRAY", "L" -> ColumnType.JSON;
+                    case "MAP", "STRUCT", "JSON", "JSONB", "M", "LIST", "ARRAY", "L" -> ColumnType.JSON;
+                    case "ANY" -> ColumnType.AUTO;
                     default -> ColumnType.TEXT;
                 };
         };

@@ -40,6 +40,7 @@ class CsvFormsTest {
                 "c2","Bob","8.95","false"
                 """,
                 "id,name,price,active\nc1,\"Ann, A\",\"1,250.5\",true\nc2,Bob,8.95,false\n",
+                "Customers,2025,March,\nid,name,price,active\nc1,\"Ann, A\",1250.5,true\nc2,Bob,8.95,false\n",
                 "id;name;price;active\nc1;Ann, A;1250,5;true\nc2;Bob;8,95;false\n",
                 "id;name;price;active\nc1;Ann, A;1.250,5;true\nc2;Bob;8,95;false\n",
                 "id;name;price;active\nc1;Ann, A;1\u00A0250,5;true\nc2;Bob;8,95;false\n",
@@ -54,9 +55,31 @@ class CsvFormsTest {
         assertThat(items(read(text, CsvOptions.DEFAULT))).isEqualTo(ITEMS);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            name;price, EUR~tea;1,5~cup;2,25     | {"name":"tea","price, EUR":1.5}
+            w, kg;h, cm~1,5;2,5~3,5;4,5          | {"w, kg":1.5,"h, cm":2.5}
+            Price list,~name,price~tea,1.5       | {"name":"tea","price":1.5}
+            Price list~name,price~tea,1.5        | {"name":"tea","price":1.5}
+            Prices;~March;~name;price~tea;1,5    | {"name":"tea","price":1.5}
+            v~1.10~1.1                           | {"v":"1.10"}
+            v~1.9~1.10                           | {"v":"1.9"}
+            v~12.50~8.95~3                       | {"v":12.50}
+            v~1.0~2.25                           | {"v":1.0}
+            v~12E3~7                             | {"v":"12E3"}
+            v~1234567890123456789012345678901234567891 | {"v":"1234567890123456789012345678901234567891"}
+            country~NA                           | {"country":"NA"}
+            day~31.03.2026~1.4.2026              | {"day":"2026-03-31"}
+            day~31.03.2026~31.04.2026            | {"day":"31.03.2026"}
+            """)
+    void makesNoGuessThatLosesSomething(String file, String first) throws IOException {
+        assertThat(items(read(file.replace('~', '\n'), CsvOptions.DEFAULT)).get(0))
+                .isEqualTo(first);
+    }
+
     @Test
     void readsWordsForNullAndShortNumbersInColumnsOfNumbers() throws IOException {
-        CsvRecords records = read("id,n,code\na,.5,NA\nb,NULL,DE\nc,N/A,FR\nd,-3,\n", CsvOptions.DEFAULT);
+        ReadFile records = read("id,n,code\na,.5,NA\nb,NULL,DE\nc,N/A,FR\nd,-3,\n", CsvOptions.DEFAULT);
 
         assertThat(items(records))
                 .containsExactly(
@@ -68,7 +91,7 @@ class CsvFormsTest {
 
     @Test
     void saysWhyAColumnThatLooksNumericIsText() throws IOException {
-        CsvRecords measures = read("id,price\na,12.5\nb,soon\nc,8\n", CsvOptions.DEFAULT);
+        ReadFile measures = read("id,price\na,12.5\nb,soon\nc,8\n", CsvOptions.DEFAULT);
         assertThat(measures.notes())
                 .containsExactly(
                         "column price was read as text, because line 3 has \"soon\"; --types price:number reads"
@@ -84,7 +107,7 @@ class CsvFormsTest {
 
     @Test
     void saysThatSpacesAreLeftOut() throws IOException {
-        CsvRecords records = read("id,name\na,Ann \nb,\" Bob\"\nc, 5\n", CsvOptions.DEFAULT);
+        ReadFile records = read("id,name\na,Ann \nb,\" Bob\"\nc, 5\n", CsvOptions.DEFAULT);
 
         assertThat(records.notes())
                 .containsExactly(
@@ -101,7 +124,7 @@ class CsvFormsTest {
     void asksWhatANumberMeansThatCanBeTwo() throws IOException {
         String text = "id;amount\na;1.250\nb;12\n";
 
-        CsvRecords unsure = read(text, CsvOptions.DEFAULT);
+        ReadFile unsure = read(text, CsvOptions.DEFAULT);
         assertThat(unsure.notes())
                 .containsExactly("column amount was read as text: line 2 has \"1.250\", which may be 1.250 or 1250; say"
                         + " which with --decimal . or --decimal ,");
@@ -133,7 +156,7 @@ class CsvFormsTest {
         assertThatThrownBy(() -> declaredNumbers("2,375 1,5 1.5")).hasMessageContaining("may be 2375 or 2.375");
     }
 
-    private static CsvRecords declaredNumbers(String fields) throws IOException {
+    private static ReadFile declaredNumbers(String fields) throws IOException {
         return read(
                 "id;kg\na;" + fields.replace(" ", "\nb;") + "\n",
                 new CsvOptions(
@@ -143,7 +166,7 @@ class CsvFormsTest {
     /** Another column proves how the file writes numbers. */
     @Test
     void readsAllNumbersOfAFileInOneStyle() throws IOException {
-        CsvRecords records = read("id;stock;price\na;1.020;12,5\nb;7;8,95\n", CsvOptions.DEFAULT);
+        ReadFile records = read("id;stock;price\na;1.020;12,5\nb;7;8,95\n", CsvOptions.DEFAULT);
 
         assertThat(records.notes()).singleElement().asString().contains("decimal comma", "line 2 has \"12,5\"");
         assertThat(items(records).get(0)).isEqualTo("{\"id\":\"a\",\"stock\":1020,\"price\":12.5}");
@@ -174,13 +197,19 @@ class CsvFormsTest {
     }
 
     @Test
-    void refusesWhatFitsNoTable() {
+    void refusesWhatFitsNoTable() throws IOException {
         assertThatThrownBy(() -> read("Sales,,\nid,2025,2026\na,1,2\n", CsvOptions.DEFAULT))
+                .hasMessageContaining("looks like a title");
+        assertThatThrownBy(() -> read("Teas,\nname,kind\nAssam,black\n", CsvOptions.DEFAULT))
                 .hasMessageContaining("looks like a title");
         assertThatThrownBy(() -> read("id;price\na;1,5\nb;2,5\n", separator(',')))
                 .hasMessageContaining("there are 1 columns, [id;price], but line 2 has 2 fields");
 
-        assertThatThrownBy(() -> read("id;n\na;1\n", separator(',')).requireColumns(List.of("id")))
+        CsvFile unsplit = new CsvFile(
+                () -> FileSample.of(new ByteArrayInputStream("id;n\na;1\n".getBytes(UTF_8)), null),
+                separator(','),
+                false);
+        assertThatThrownBy(() -> unsplit.requireColumns(List.of("id")))
                 .hasMessageContaining("the file has no column \"id\"")
                 .hasMessageContaining("--separator");
     }
@@ -202,7 +231,7 @@ class CsvFormsTest {
     void takesTheNamesOfTheTable() throws IOException {
         CsvOptions known = new CsvOptions(
                 ',', true, List.of(), Map.of("id", ColumnType.TEXT), ColumnType.AUTO, CsvOptions.NULL_TEXT);
-        CsvRecords records = read("ID,n\n7,1\n", known);
+        ReadFile records = read("ID,n\n7,1\n", known);
 
         assertThat(records.notes()).containsExactly("column ID is id in the table");
         assertThat(items(records)).containsExactly("{\"id\":\"7\",\"n\":1}");
@@ -243,8 +272,8 @@ class CsvFormsTest {
         return new CsvOptions(separator, true, List.of(), Map.of(), ColumnType.AUTO, CsvOptions.NULL_TEXT);
     }
 
-    private static CsvRecords read(String text, CsvOptions options) throws IOException {
-        return new CsvRecords(new ByteArrayInputStream(text.getBytes(UTF_8)), options);
+    private static ReadFile read(String text, CsvOptions options) throws IOException {
+        return ReadFile.of("a.csv", text.getBytes(UTF_8), options);
     }
 
     private static List<String> items(RecordSource records) throws IOException {

@@ -37,12 +37,12 @@ class CsvRecordsTest {
     @Test
     void takesNumbersOnlyWhereTheWholeColumnIsNumbers() throws IOException {
         List<SourceRecord> records =
-                read("zip,size,flag,quoted\n01234,12345678901234567890.5,true,\"7\"\n99,-1e3,false,8\n");
+                read("zip,size,flag,quoted\n01234,12345678901234567890.5,true,\"7\"\n99,-1e+3,false,8\n");
 
         assertThat(records)
                 .containsExactly(
                         item(2, "zip", "01234", "size", number("12345678901234567890.5"), "flag", true, "quoted", "7"),
-                        item(3, "zip", "99", "size", number("-1e3"), "flag", false, "quoted", number("8")));
+                        item(3, "zip", "99", "size", number("-1e+3"), "flag", false, "quoted", number("8")));
     }
 
     @Test
@@ -82,17 +82,12 @@ class CsvRecordsTest {
     }
 
     @Test
-    void reportsAValueThatDoesNotFitItsColumn() throws IOException {
+    void aLateValueDecidesForItsWholeColumn() throws IOException {
         int count = FileSample.LENGTH / 2;
-        String numbers = "1\n".repeat(count);
-        List<SourceRecord> records = read("n\n" + numbers + "many\n2\n");
+        List<SourceRecord> records = read("zip\n" + "1\n".repeat(count) + "01234\n");
 
-        assertThat(records.get(count))
-                .isEqualTo(new Malformed(
-                        count + 2L,
-                        "column n: \"many\" is not a number, as all values before it are; --types n:text reads the"
-                                + " column as text"));
-        assertThat(records.get(count + 1)).isEqualTo(item(count + 3L, "n", number("2")));
+        assertThat(records.get(0)).isEqualTo(item(2, "zip", "1"));
+        assertThat(records.get(count)).isEqualTo(item(count + 2L, "zip", "01234"));
     }
 
     @Test
@@ -134,7 +129,7 @@ class CsvRecordsTest {
     void refusesAFileWhoseBeginningIsNotText() {
         byte[] bytes = "a\nök\n".getBytes(ISO_8859_1);
 
-        assertThatThrownBy(() -> new CsvRecords(new ByteArrayInputStream(bytes), CsvOptions.DEFAULT))
+        assertThatThrownBy(() -> ReadFile.of("a.csv", bytes, CsvOptions.DEFAULT))
                 .hasMessageStartingWith("line 2 is not UTF-8 text")
                 .hasMessageContainingAll("--encoding", "workbook", "CSV UTF-8");
     }
@@ -144,7 +139,7 @@ class CsvRecordsTest {
         String first = "x".repeat(FileSample.LENGTH);
         byte[] bytes = ("a\n" + first + "\nbadÃ\nok\nöfter möglich\nok\né").getBytes(ISO_8859_1);
         String problem = "a character is broken; if the whole file has another encoding, add --encoding";
-        try (CsvRecords source = new CsvRecords(new ByteArrayInputStream(bytes), CsvOptions.DEFAULT)) {
+        try (ReadFile source = ReadFile.of("a.csv", bytes, CsvOptions.DEFAULT)) {
             assertThat(all(source))
                     .containsExactly(
                             item(2, "a", first),
@@ -212,7 +207,7 @@ class CsvRecordsTest {
     }
 
     private static List<SourceRecord> read(String text, CsvOptions options) throws IOException {
-        try (CsvRecords source = new CsvRecords(new ByteArrayInputStream(text.getBytes(UTF_8)), options)) {
+        try (ReadFile source = ReadFile.of("a.csv", text.getBytes(UTF_8), options)) {
             return all(source);
         }
     }

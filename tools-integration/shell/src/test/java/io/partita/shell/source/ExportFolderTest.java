@@ -36,7 +36,7 @@ class ExportFolderTest {
                     .containsExactly("a", "b", "c");
             assertThat(records.get(3)).isInstanceOf(Malformed.class);
             assertThat(source.place(records.get(3).line())).isEqualTo("two.json.gz, line 2");
-            assertThat(source.bytesRead()).isEqualTo(source.size());
+            assertThat(source.fraction()).isOne();
         }
     }
 
@@ -108,10 +108,11 @@ class ExportFolderTest {
 
     private static List<SourceRecord> all(SourceFile source) throws IOException {
         List<SourceRecord> all = new ArrayList<>();
-        RecordSource records = Records.open(
-                source.content(), "folder", null, null, CsvOptions.DEFAULT, new Destination("things", List.of()));
-        for (SourceRecord record = records.next(); record != null; record = records.next()) {
-            all.add(record);
+        try (Records file = new Records(source, Reading.DEFAULT, new Destination("things", List.of()));
+                RecordSource records = file.read()) {
+            for (SourceRecord record = records.next(); record != null; record = records.next()) {
+                all.add(record);
+            }
         }
         return all;
     }

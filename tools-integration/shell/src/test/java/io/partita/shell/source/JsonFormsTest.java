@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.shell.json.ItemText;
 import io.partita.shell.source.SourceRecord.Item;
 import io.partita.shell.source.SourceRecord.Malformed;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +32,9 @@ class JsonFormsTest {
                 "$A\n$B\n",
                 "{\"Item\":$A}\n{\"Item\":$B}\n",
                 "[$A,\n $B]",
+                "{\"KeySchema\":[{\"AttributeName\":\"id\"}],\"AttributeDefinitions\":[]}\n$A\n$B\n",
+                "{\"id\":{\"s\":\"a\"},\"n\":{\"n\":\"12.5\"},\"m\":{\"m\":{\"k\":{\"l\":[{\"nULLValue\":true}]}}}}\n"
+                        + "{\"id\":{\"s\":\"b\"},\"tags\":{\"sS\":[\"x\",\"y\"]},\"photo\":{\"b\":\"AP8=\"}}",
                 "{\"Items\":[$A,$B],\"Count\":2,\"ScannedCount\":2,\"ConsumedCapacity\":null}",
                 "{\n  \"Count\": 2,\n  \"Items\": [\n    $A,\n    $B\n  ]\n}\n",
                 "{\"Items\": [$A]}\n{\"Items\": [$B], \"LastEvaluatedKey\": {\"id\": {\"S\": \"b\"}}}\n",
@@ -119,13 +121,7 @@ class JsonFormsTest {
     }
 
     private static RecordSource open(byte[] file) throws IOException {
-        return Records.open(
-                new ByteArrayInputStream(file),
-                "items.json",
-                null,
-                null,
-                CsvOptions.DEFAULT,
-                new Destination("things", List.of()));
+        return ReadFile.of("items.json", file, CsvOptions.DEFAULT);
     }
 
     private static List<String> items(String text) throws IOException {

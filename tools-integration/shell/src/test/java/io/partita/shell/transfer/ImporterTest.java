@@ -7,7 +7,6 @@ import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.source.SourceRecord;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -53,9 +52,9 @@ class ImporterTest {
 
     private ImportSummary imported(int count, long maxFailures) throws SQLException, IOException, InterruptedException {
         ImportOptions options = new ImportOptions("things", ConflictRule.FAIL, 2, 50, maxFailures);
-        try (SourceFile file = SourceFile.of(new ByteArrayInputStream(new byte[0]), 0, "items");
+        try (SourceFile file = SourceFile.copyOf("items", empty -> {});
                 RecordSource items = items(count)) {
-            return new Importer(address, options, List.of("id"), progress).run(items, file);
+            return new Importer(options, List.of("id"), false, progress).inParts(address, items, file);
         }
     }
 

@@ -2,30 +2,32 @@ package io.partita.shell.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.CsvOptions;
-import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
-import io.partita.shell.source.RecordSource;
-import io.partita.shell.source.Records;
+import io.partita.shell.source.Reading;
 import io.partita.shell.source.SourceFile;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +42,19 @@ class RoundTripTest {
     private final DatabaseAddress address = DatabaseAddress.of("mem:RoundTripTest", Map.of());
     private final long seed = Seeds.one();
     private final RandomCells random = new RandomCells(seed);
+    private final List<String> notes = new ArrayList<>();
+    private final Progress progress = new Progress() {
+        @Override
+        public void at(double fraction, long rows) {}
+
+        @Override
+        public void note(String line) {
+            notes.add(line);
+        }
+
+        @Override
+        public void end(long rows) {}
+    };
     private Connection connection;
 
     @BeforeEach
@@ -95,6 +110,86 @@ class RoundTripTest {
         assertSurvives(items, form, keyType);
     }
 
+    /** Each column has one kind of value, except for a stray one. Some columns begin late, and some are rare. */
+    @ParameterizedTest
+    @EnumSource(names = "XLSX", mode = EnumSource.Mode.EXCLUDE)
+    void aNewTableGetsEqualRowsUnlessTheExportNamesTheColumn(FileForm form) throws Exception {
+        for (long each : Seeds.several(Level.pick(3, 40)).toArray()) {
+            execute("DROP TABLE IF EXISTS things, copies");
+            fill(each);
+            notes.clear();
+            copy(form, new NewTable("copies", List.of()));
+
+            boolean isJson = form == FileForm.JSONL || form == FileForm.DYNAMODB_JSON;
+            String named = isJson
+                    ? ""
+                    : String.join(
+                            "\n",
+                            notes.stream()
+                                    .filter(note -> note.contains("export as"))
+                                    .toList());
+            assertThat(rows("copies", named, isJson))
+                    .as("seed %d: %s", each, notes)
+                    .containsExactlyInAnyOrderElementsOf(rows("things", named, isJson));
+        }
+    }
+
+    private void fill(long tableSeed) throws SQLException {
+        Random dice = new Random(tableSeed);
+        RandomCells cells = new RandomCells(tableSeed);
+        List<Supplier<@Nullable Object>> kinds = List.of(
+                cells::text,
+                cells::number,
+                cells::binary,
+                cells::scalar,
+                dice::nextBoolean,
+                () -> cells.value(0),
+                () -> new BigDecimal(dice.nextLong()),
+                () -> BigDecimal.valueOf(dice.nextInt(), 2),
+                () -> Map.of("k", List.of(cells.text())),
+                () -> LocalDate.ofEpochDay(dice.nextInt(30_000)).toString(),
+                () -> "2026-03-01T10:00:0" + dice.nextInt(10),
+                () -> "2026-03-01 10:00:0" + dice.nextInt(10),
+                () -> "2026-03-01T10:00:0" + dice.nextInt(10) + ".120Z",
+                () -> "2026-03-01T10:00:0" + dice.nextInt(10) + "Z",
+                () -> "2026-03-01T10:00:0" + dice.nextInt(10) + "+02:00",
+                () -> "1" + dice.nextInt(10) + ".03.2026");
+        List<Map<String, @Nullable Object>> items = IntStream.range(0, ITEMS)
+                .<Map<String, @Nullable Object>>mapToObj(id -> new LinkedHashMap<>(Map.of("id", new BigDecimal(id))))
+                .toList();
+        for (int column = 0; column < kinds.size(); column++) {
+            String name = "c" + (char) ('a' + column);
+            for (int id = dice.nextBoolean() ? 0 : dice.nextInt(ITEMS), step = dice.nextInt(4) == 0 ? 97 : 1;
+                    id < ITEMS;
+                    id += step) {
+                items.get(id).put(name, kinds.get(column).get());
+            }
+            if (dice.nextInt(3) == 0) {
+                items.get(dice.nextInt(ITEMS)).put(name, cells.scalar());
+            }
+        }
+        execute("CREATE TABLE things (id NUMBER PARTITION KEY)");
+        try (PreparedStatement insert =
+                connection.prepareStatement("INSERT /*+ STORED(values) */ INTO things VALUE ?")) {
+            for (Map<String, @Nullable Object> item : items) {
+                insert.setObject(1, item);
+                insert.executeUpdate();
+            }
+        }
+    }
+
+    /** The items without the columns that some notes name. A row has no difference between NULL and a missing attribute. */
+    private List<Object> rows(String table, String named, boolean keepsNull) throws SQLException {
+        List<Object> rows = stored(table);
+        rows.forEach(row -> ((Map<?, ?>) row)
+                .entrySet()
+                .removeIf(attribute -> (!keepsNull && attribute.getValue().equals("null"))
+                        || Pattern.compile("\\b" + attribute.getKey() + "\\b")
+                                .matcher(named)
+                                .find()));
+        return rows;
+    }
+
     private Object key(String type, int number) {
         return switch (type) {
             case "NUMBER" -> new BigDecimal(number).movePointLeft(number % 5);
@@ -104,14 +199,21 @@ class RoundTripTest {
     }
 
     @ParameterizedTest
-    @EnumSource(FileForm.class)
-    void keepsStringsOfJsonColumns(FileForm form) throws Exception {
+    @CsvSource({
+        "CSV, sql",
+        "JSONL, sql",
+        "DYNAMODB_JSON, sql",
+        "PARQUET, sql",
+        "CSV, postgresql",
+        "JSONL, postgresql",
+        "PARQUET, postgresql"
+    })
+    void keepsStringsOfJsonColumns(FileForm form, String dialect) throws Exception {
+        connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, dialect);
         execute("CREATE TABLE things (id INT PRIMARY KEY, d JSONB)");
         execute("CREATE TABLE copies (id INT PRIMARY KEY, d JSONB)");
         execute("INSERT INTO things VALUES (1, '\"12\"'), (2, '12'), (3, '\"[x\"'), (4, '{\"a\": \"b\"}')");
-        StringWriter file = new StringWriter();
-        new Exporter(connection, new PrintWriter(file), Progress.NONE, false).table("things", form);
-        assertThat(read(file.toString(), form).failed()).isZero();
+        assertThat(copy(form, null).failed()).isZero();
         assertThat(stored("copies")).containsExactlyInAnyOrderElementsOf(stored("things"));
     }
 
@@ -125,11 +227,7 @@ class RoundTripTest {
                 insert.executeUpdate();
             }
         }
-        StringWriter file = new StringWriter();
-        try (PrintWriter writer = new PrintWriter(file)) {
-            new Exporter(connection, writer, Progress.NONE, false).table("things", form);
-        }
-        ImportSummary summary = read(file.toString(), form);
+        ImportSummary summary = copy(form, null);
         assertThat(summary.failed()).as("seed %d", seed).isZero();
         assertThat(stored("copies"))
                 .as("seed %d", seed)
@@ -140,21 +238,23 @@ class RoundTripTest {
                 .isSubsetOf(items.stream().map(RandomCells::canonical).toList());
     }
 
-    private ImportSummary read(String text, FileForm form) throws SQLException, IOException, InterruptedException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        TableKey key = TableKey.of(connection, "copies").orElseThrow();
-        CsvOptions csv = new CsvOptions(
-                CsvOptions.ANY_SEPARATOR,
-                true,
-                List.of(),
-                key.types(),
-                CsvOptions.DEFAULT.otherwise(),
-                CsvOptions.NULL_TEXT);
-        ImportOptions options = new ImportOptions("copies", ConflictRule.FAIL, 2, 50, -1);
-        try (SourceFile source = SourceFile.of(new ByteArrayInputStream(bytes), bytes.length, "things");
-                RecordSource records = Records.open(
-                        source.content(), "things", form, null, csv, new Destination("things", List.of()))) {
-            return new Importer(address, options, key.attributes(), Progress.NONE).run(records, source);
+    /** Exports the table things, and imports the file into the table copies. */
+    private ImportSummary copy(FileForm form, @Nullable NewTable wanted)
+            throws SQLException, IOException, InterruptedException {
+        ImportOptions options = new ImportOptions("copies", ConflictRule.FAIL, 2, 50, 0);
+        try (SourceFile file = SourceFile.copyOf(
+                        "things",
+                        target -> new FileExport(connection, "things", "", false).write(form, target, progress));
+                FileImport judged = new FileImport(
+                        connection,
+                        file,
+                        new Reading(form, null, null, CsvOptions.DEFAULT),
+                        "copies",
+                        wanted,
+                        Progress.NONE)) {
+            ImportSummary summary = judged.load(address, options, progress);
+            assertThat(summary.isComplete()).as("seed %d: %s", seed, notes).isTrue();
+            return summary;
         }
     }
 

@@ -1,6 +1,6 @@
 /** The routes of the workbench's server. */
 import { plainDenial } from "./denials.js";
-import { counted, el, fill } from "./dom.js";
+import { counted, el, fill, reason } from "./dom.js";
 import { plain } from "./values.js";
 
 /** @typedef {import("./values.js").Value} Value */
@@ -15,7 +15,7 @@ import { plain } from "./values.js";
  * @property {number} writeUnits
  * @property {number} requests
  */
-/** @typedef {{session?: string, parameters?: Value[]}} Options */
+/** @typedef {{session?: string, parameters?: Value[], signal?: AbortSignal}} Options whose signal cancels the statement */
 
 const AWAY =
   "The workbench does not answer. Start partita workbench again, and open the address that it prints. A write under way may or may not have happened.";
@@ -27,6 +27,11 @@ export class Refusal extends Error {
     super(state ? `${text} (${state})` : text);
     this.state = state;
   }
+}
+
+/** The user never sees the statements that the page writes, so a position in one would mean nothing. @param {unknown} failure */
+export function withoutPosition(failure) {
+  return reason(failure).replace(/^line \d+, column \d+: /, "");
 }
 
 /** Gives null in place of a refusal. @template T @param {Promise<T>} answer */
@@ -51,10 +56,14 @@ export function takeToken() {
 /** A link that opens in a new tab has no token, and gets it from another tab of the same workbench. @param {() => void} onToken */
 export function shareToken(onToken) {
   const tabs = new BroadcastChannel("token");
-  tabs.onmessage = ({ data }) => {
+  tabs.onmessage = async ({ data }) => {
     const own = sessionStorage.getItem("token");
     if (own && !data) {
-      tabs.postMessage(own);
+      // After a restart of the workbench, an open tab has a token that no longer works.
+      await post("about").then(
+        () => tabs.postMessage(own),
+        () => {},
+      );
     } else if (!own && data) {
       sessionStorage.setItem("token", data);
       onToken();
@@ -67,7 +76,7 @@ export function shareToken(onToken) {
 export async function send(route, query, request = {}) {
   const headers = { "Partita-Token": sessionStorage.getItem("token") ?? "" };
   const response = await fetch(`api/${route}?${new URLSearchParams(query)}`, { ...request, method: "POST", headers }).catch((cause) => {
-    throw new Error(request.signal?.aborted ? "Stopped." : AWAY, { cause });
+    throw new Error(AWAY, { cause });
   });
   if (!response.ok) {
     const failure = await response.json();
@@ -96,15 +105,40 @@ export async function openSession(kind) {
   return { session, close: () => close(session) };
 }
 
+/**
+ * Tells the server to stop a task when a signal is given, and waits for the task's own answer, which says what has happened.
+ * The word may overtake the task, so it is repeated.
+ *
+ * @template T
+ * @param {string} task
+ * @param {AbortSignal | undefined} signal
+ * @param {() => Promise<T>} work
+ */
+export async function stoppable(task, signal, work) {
+  if (signal?.aborted) {
+    throw new Error("Stopped.");
+  }
+  const cancel = () => signal?.aborted && send("cancel", { task }).catch(() => null);
+  const timer = signal && setInterval(cancel, 200);
+  try {
+    return await work();
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+/** How many statements of this page may have written. A view that shows rows compares it with the count when it has read them. */
+export const writes = { count: 0 };
+
 /** A statement whose rows are read page by page. */
 export class Cursor {
   task = crypto.randomUUID();
 
   /** @param {string} sql @param {number} rows of the first page @param {Options & {fetchSize?: number}} options */
-  run(sql, rows, { session, parameters, fetchSize } = {}) {
+  run(sql, rows, { session, parameters, fetchSize, signal } = {}) {
     opened.set(this.task, { task: this.task });
     const query = { task: this.task, rows: String(rows), ...(session ? { session } : { kind: "edit" }) };
-    return this.#read(post("run", query, { body: JSON.stringify({ sql, parameters, fetchSize }) }));
+    return this.#read(stoppable(this.task, signal, () => post("run", query, { body: JSON.stringify({ sql, parameters, fetchSize }) })));
   }
 
   /** @param {number} rows */
@@ -117,6 +151,7 @@ export class Cursor {
     let page;
     try {
       page = await answer;
+      writes.count += page.count >= 0 || page.writeUnits > 0 ? 1 : 0;
       return page;
     } finally {
       if (!page?.hasMore) {

@@ -1,8 +1,11 @@
 /** Elements, messages and dialogs. Text only ever becomes a text node, so no name or value is read as markup. */
 
 /** @typedef {Node | string | null | undefined | false} Child */
-/** @typedef {[string, () => unknown, "danger"?]} Action of a dialog; "danger" marks one that destroys data */
+/** @typedef {[string, (signal: AbortSignal) => unknown, "danger"?]} Action of a dialog, which Cancel stops by the signal; "danger" marks one that destroys data */
 /** @typedef {{element: HTMLElement, show: () => Promise<void>}} View */
+
+const PATIENCE_MILLIS = 1_000;
+const WAITING = "Waiting for the database. Another transaction may hold these rows; Operations lists its session. Cancel ends the wait.";
 
 /**
  * @template {keyof HTMLElementTagNameMap} T
@@ -113,6 +116,7 @@ export function empty(title, text, ...actions) {
 
 /**
  * A modal dialog. It stays open while its action fails, and shows why. It also stays open if the action returns false.
+ * Cancel stops an action that is running, and waits for its outcome.
  *
  * @param {string} title
  * @param {Child[]} content
@@ -123,23 +127,46 @@ export function dialog(title, content, ...actions) {
   const problem = el("div", "stack");
   const form = el("form", "stack");
   const box = el("dialog", { ariaLabel: title }, form);
+  const stop = new AbortController();
+  const cancel = () => (buttons.some((each) => each.disabled) ? stop.abort() : box.close());
+  box.oncancel = (event) => {
+    event.preventDefault();
+    cancel();
+  };
+
+  /** @param {Action[1]} action */
+  async function act(action) {
+    buttons.forEach((each) => (each.disabled = true));
+    fill(problem);
+    const waiting = setTimeout(
+      () => box.querySelector("progress") || box.nextElementSibling || fill(problem, message("warning", WAITING)),
+      PATIENCE_MILLIS,
+    );
+    try {
+      const outcome = await action(stop.signal);
+      fill(problem);
+      if (outcome !== false) {
+        box.close("done");
+      }
+    } catch (failure) {
+      fill(problem, message("error", reason(failure)));
+    }
+    clearTimeout(waiting);
+    buttons.forEach((each) => (each.disabled = false));
+    if (stop.signal.aborted) {
+      box.close();
+    }
+  }
+
   const buttons = actions.map(([text, action, kind], position) =>
     el(
       "button",
       {
         className: kind ?? (position === actions.length - 1 ? "primary" : ""),
         type: position === actions.length - 1 ? "submit" : "button",
-        onclick: async (event) => {
+        onclick: (event) => {
           event.preventDefault();
-          buttons.forEach((each) => (each.disabled = true));
-          try {
-            if ((await action()) !== false) {
-              box.close("done");
-            }
-          } catch (failure) {
-            fill(problem, message("error", reason(failure)));
-          }
-          buttons.forEach((each) => (each.disabled = false));
+          return act(action);
         },
       },
       text,
@@ -150,12 +177,7 @@ export function dialog(title, content, ...actions) {
     el("h2", {}, title),
     el("div", "stack scrolling", content),
     problem,
-    el(
-      "div",
-      "row buttons",
-      button(actions.length ? "Cancel" : "Close", () => box.close()),
-      buttons,
-    ),
+    el("div", "row buttons", button(actions.length ? "Cancel" : "Close", cancel), buttons),
   );
   document.body.append(box);
   box.showModal();
@@ -165,6 +187,11 @@ export function dialog(title, content, ...actions) {
       resolve(box.returnValue === "done");
     }),
   );
+}
+
+/** Asks before something is lost. @param {string} question @param {string} loss @param {string} answer */
+export function confirmed(question, loss, answer) {
+  return dialog(question, [el("p", {}, loss)], [answer, () => null, "danger"]);
 }
 
 /** Shows how far some work of the page is. @param {HTMLElement} place @param {string} text @param {number} done @param {number} total */

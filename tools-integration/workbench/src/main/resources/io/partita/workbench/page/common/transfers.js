@@ -1,13 +1,31 @@
 /** Moves files to and from the server, with progress. */
-import { send, withProgress } from "./api.js";
+import { post, send, stoppable, withProgress } from "./api.js";
 import { button, choice, dialog, download, el, field, fill, message, reason } from "./dom.js";
+
+/** The messages are those of partita import and export. They lose the options for which the page has controls. @param {string} text */
+export function forPage(text) {
+  const own = text
+    .replace(/; --(decimal|types) .*/g, "")
+    .replaceAll("--encoding", "the Encoding")
+    .replaceAll("--sheet", "the field Sheet")
+    .replace("--max-errors -1", '"Leave it out" under "If a record fails"');
+  return / --[a-z]/.test(own) ? `${own}\nOptions that begin with -- belong to the command partita import.` : own;
+}
+
+/** Records are written side by side, so their failures arrive in any order. @param {string[]} notes @param {"warning" | "error"} kind */
+export function noted(notes, kind = "warning") {
+  const place = (/** @type {string} */ note) =>
+    Number(/^(?:line|row) (\d+):/.exec(note)?.[1] ?? (note.startsWith("and ") ? Number.MAX_SAFE_INTEGER : 0));
+  const text = forPage(notes.toSorted((a, b) => place(a) - place(b)).join("\n"));
+  return notes.length > 0 && Object.assign(message(kind, text), { className: `message ${kind} notes`, tabIndex: 0 });
+}
 
 /**
  * @param {HTMLElement} status shows the progress, and then the outcome
- * @param {(task: string, signal: AbortSignal) => Promise<import("./dom.js").Child[]>} work returns its messages
- * @param {string} remark on a failure
+ * @param {(task: string) => Promise<import("./dom.js").Child[]>} work returns its messages
+ * @param {string} [remark] on a failure
  */
-export async function transfer(status, work, remark) {
+export async function transfer(status, work, remark = "") {
   const task = crypto.randomUUID();
   const stop = new AbortController();
   const progress = el("span", "row");
@@ -20,9 +38,15 @@ export async function transfer(status, work, remark) {
       button("Stop", () => stop.abort()),
     ),
   );
+  const failed = (/** @type {unknown} */ failure) =>
+    message("error", `${stop.signal.aborted ? "Stopped." : forPage(reason(failure))}\n${remark}`);
   fill(
     status,
-    await withProgress(progress, task, work(task, stop.signal)).catch((failure) => message("error", `${reason(failure)}\n${remark}`)),
+    await withProgress(
+      progress,
+      task,
+      stoppable(task, stop.signal, () => work(task)),
+    ).catch(failed),
   );
 }
 
@@ -39,6 +63,7 @@ export async function exportRows(status, stem, content, source) {
     ["csv", "CSV"],
     ["jsonl", "JSON Lines"],
     ["dynamodb-json", "DynamoDB JSON"],
+    ["parquet", "Parquet"],
   ]);
   if (!(await dialog(`Export ${stem}`, [field("Format", format), ...content], ["Export", () => source(format.value)]))) {
     return;
@@ -47,14 +72,14 @@ export async function exportRows(status, stem, content, source) {
   const name = `${stem}.${format.value.replace("dynamodb-", "")}`;
   await transfer(
     status,
-    async (task, signal) => {
+    async (task) => {
       const file = await send(
         sql ? "export-query" : "export",
         { task, format: format.value, ...place },
-        { signal, body: sql && JSON.stringify({ sql }) },
+        { body: sql && JSON.stringify({ sql }) },
       );
       download(name, await file.blob());
-      return [message("done", `Saved as ${name}`)];
+      return [message("done", `Saved as ${name}`), noted((await post("notes", { task })).notes)];
     },
     "No file was saved.",
   );

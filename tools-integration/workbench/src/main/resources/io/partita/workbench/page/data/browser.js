@@ -1,6 +1,6 @@
 /** The tab Items: filters, the cost of their query, and the items page by page. */
-import { Cursor, cost } from "../common/api.js";
-import { attempt, button, choice, counted, el, empty, field, fill, message, reason } from "../common/dom.js";
+import { Cursor, cost, withoutPosition, writes } from "../common/api.js";
+import { attempt, button, choice, counted, el, empty, field, fill, message } from "../common/dom.js";
 import { missingIndexes, pathBadge, steps, verdict } from "../common/plan.js";
 import { itemOf } from "../common/rows.js";
 import { exportRows } from "../common/transfers.js";
@@ -27,6 +27,7 @@ export function browser(table, place, may, onMove) {
   const typedQuery = () => queryOf(table, { ...place, ...form.read() });
   let cursor = new Cursor();
   let plans = 0;
+  let seenWrites = writes.count;
 
   async function showPlan() {
     const own = ++plans;
@@ -37,7 +38,7 @@ export function browser(table, place, may, onMove) {
         ? [pathBadge(steps(found)), el("span", "faint", "reads one page at a time")]
         : [verdict(found), ...missingIndexes(found).map((index) => el("code", "faint", index))];
     } catch (failure) {
-      shown = [el("span", "error", reason(failure))];
+      shown = [el("span", "error", withoutPosition(failure))];
     }
     if (own === plans) {
       fill(plan, shown);
@@ -62,6 +63,7 @@ export function browser(table, place, may, onMove) {
   }
 
   async function first() {
+    seenWrites = writes.count;
     cursor.close();
     const own = (cursor = new Cursor());
     fill(
@@ -76,13 +78,13 @@ export function browser(table, place, may, onMove) {
     try {
       const { sql } = await queryOf(table, place).planned();
       if (own === cursor) {
-        show(own, [withItems(await own.run(sql, PAGE, { fetchSize: PAGE }))], 0);
+        show(own, [withItems(await own.run(sql, PAGE, { fetchSize: PAGE + 1 }))], 0);
       }
     } catch (failure) {
       if (own === cursor) {
         fill(
           result,
-          message("error", reason(failure)),
+          message("error", withoutPosition(failure)),
           place.order !== "" &&
             el(
               "div",
@@ -150,7 +152,8 @@ export function browser(table, place, may, onMove) {
 
   /** @param {HTMLElement} status */
   function exportItems(status) {
-    const isNarrowed = place.filters.length > 0 || place.order !== "" || place.index !== "";
+    const { filters, index } = form.read();
+    const isNarrowed = filters.length > 0 || place.order !== "" || index !== "";
     const scope = choice("", [
       ["query", "All pages of this query"],
       ["table", `All of ${table.name}`],
@@ -162,7 +165,7 @@ export function browser(table, place, may, onMove) {
     );
     return exportRows(status, table.name, [isNarrowed && field("Items", scope), remark], () => ({
       table: table.name,
-      sql: isNarrowed && scope.value === "query" ? queryOf(table, place).forExport : undefined,
+      sql: isNarrowed && scope.value === "query" ? typedQuery().forExport : undefined,
     }));
   }
 
@@ -178,6 +181,8 @@ export function browser(table, place, may, onMove) {
   return {
     elements: [search, result],
     first,
+    /** Reads the items again if another view has written since. */
+    refresh: () => (seenWrites === writes.count ? undefined : first()),
     exportItems,
     close() {
       cursor.close();

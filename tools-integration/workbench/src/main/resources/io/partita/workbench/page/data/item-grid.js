@@ -27,11 +27,16 @@ function related(item, own, table, columns) {
   return values.some((value) => "NULL" in value) ? null : { table, filters };
 }
 
+/** Whether the items come from an index that leaves out attributes. @param {Context} context */
+function arePartial({ table, place }) {
+  return (table.paths.find((path) => path.name === place.index)?.listed?.projection ?? "all") !== "all";
+}
+
 /** A SQL table has all its columns in their order. Documents have their keys first, and then what the page has. @param {Item[]} items @param {Context} context */
-function columnsOf(items, { table, place, keys }) {
+function columnsOf(items, context) {
+  const { table, keys } = context;
   const present = new Set(items.flatMap(Object.keys));
-  const isPartial = (table.paths.find((path) => path.name === place.index)?.listed?.projection ?? "all") !== "all";
-  const isSparse = table.clauses.isDocumentTable || isPartial;
+  const isSparse = table.clauses.isDocumentTable || arePartial(context);
   const known = table.columns.filter((column) => present.has(column.name) || (column.isDeclared && !isSparse));
   return [...new Set([...(isSparse ? keys : []), ...known.map((column) => column.name), ...present])];
 }
@@ -47,11 +52,18 @@ function header(name, { table, place, keys, onSort }) {
   return el("th", { scope: "col", className, ariaSort, title: columnNamed(table, name)?.type ?? "" }, sort);
 }
 
+/** An item holds a number without zeros at its end, and NUMERIC(8, 2) shows two decimals. @param {import("../common/values.js").Value} value @param {string} type */
+function withScale(value, type) {
+  const scale = Number(/^(?:NUMERIC|DECIMAL)\(\d+, ?(\d+)\)$/i.exec(type)?.[1] ?? 0);
+  const [whole, fraction = ""] = "N" in value ? value.N.split(".") : [];
+  return whole && scale > 0 ? { N: `${whole}.${fraction.padEnd(scale, "0")}` } : value;
+}
+
 /** @param {Item} item @param {string} name @param {Context} context */
 function valueCell(item, name, { table }) {
   const column = columnNamed(table, name);
   const value = attribute(item, name) ?? (column?.isDeclared && !table.clauses.isDocumentTable ? { NULL: true } : null);
-  const element = cell(value, name);
+  const element = cell(value && withScale(value, column?.type ?? ""), name);
   if (value && column?.stored === "JSON" && !("NULL" in value)) {
     element.textContent = element.title = isJsonNull(value) ? "null" : cut(toJson(value, null));
   }
@@ -95,7 +107,11 @@ export function itemGrid(items, context) {
       count > 0 && [
         button("Show as JSON", () => showValue(counted(count, "item"), { L: chosen().map(inOrder) })),
         may("DeleteItem") &&
-          button(`Delete ${counted(count, "item")}`, async () => (await deleteItems(table, chosen())) && onStale(), "danger"),
+          button(
+            `Delete ${counted(count, "item")}`,
+            async () => (await deleteItems(table, chosen(), arePartial(context))) && onStale(),
+            "danger",
+          ),
       ],
     );
   }

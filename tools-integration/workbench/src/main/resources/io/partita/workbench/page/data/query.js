@@ -32,6 +32,9 @@ function condition(table, { column, operator, value }) {
     return `${name} ${TESTS.get(operator)}`;
   }
   const type = columnNamed(table, column)?.stored ?? "S";
+  if (FUNCTIONS.has(operator) && /^(N|BOOL)$/.test(type)) {
+    return `${FUNCTIONS.get(operator)}(CAST(${name} AS VARCHAR), ${quotedText(value.trim())})`;
+  }
   // SQL reads a quoted literal as the type of the attribute.
   const operand = /^[NB]S?$/.test(type) ? literal(typed(type[0], value.trim())) : quotedText(value);
   return FUNCTIONS.has(operator) ? `${FUNCTIONS.get(operator)}(${name}, ${operand})` : `${name} ${operator} ${operand}`;

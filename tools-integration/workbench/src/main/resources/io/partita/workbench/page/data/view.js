@@ -19,7 +19,7 @@ export function dataView() {
   const content = el("section", "content");
   /** The progress and the outcome of an import or export. */
   const status = el("div", "stack");
-  /** @type {{place: Place, definition: string, close: () => void} | undefined} */
+  /** @type {{place: Place, definition: string, close: () => void, refresh?: () => unknown} | undefined} */
   let shown;
   let turns = 0;
 
@@ -92,7 +92,7 @@ export function dataView() {
       items?.close();
       live.stop();
     };
-    shown = { place, definition: table.definition, close };
+    shown = { place, definition: table.definition, close, refresh: items?.refresh };
     const facts = [table.size > 0 && `about ${counted(table.size, "item")}`, kindOf(table)].filter(Boolean).join(" · ");
     const actions = items && [
       may("PutItem") && button("Add item", async () => (await addItem(table)) && items.first()),
@@ -141,7 +141,7 @@ export function dataView() {
     ];
     return empty(
       "This database has no tables",
-      mayCreate ? "Start from a CSV or JSON file, from a design, or with CREATE TABLE." : "",
+      mayCreate ? "Start from a file, from a design, or with CREATE TABLE." : "",
       ...(mayCreate ? ways : []),
     );
   }
@@ -168,7 +168,10 @@ export function dataView() {
       }
       showList(all, listed, place.tab, may("CreateTable"));
       const [table, rights] = await Promise.all([listed && describe(listed), listed?.kind === "TABLE" ? rightsOn(listed.name) : null]);
-      if (turn !== turns || (table && table.definition === shown?.definition)) {
+      if (turn !== turns) {
+        return;
+      } else if (table && table.definition === shown?.definition) {
+        await shown.refresh?.();
         return;
       }
       clear();

@@ -1,6 +1,6 @@
 /** The control for the value of one column. */
 import { choice, el, reason } from "../common/dom.js";
-import { JSON_NULL, fromJson, isJsonNull, toJson } from "../common/json.js";
+import { JSON_NULL, fromJson, isJsonNull, setOf, toJson, toTypedJson } from "../common/json.js";
 import { literal, parts, plain, typed } from "../common/values.js";
 
 /** @typedef {import("../common/values.js").Value} Value */
@@ -18,17 +18,21 @@ function textOf(kind, value) {
   } else if (kind.stored === "JSON" && isJsonNull(value)) {
     return "null";
   }
-  return isDocument(kind) || "BOOL" in value ? toJson(value) : plain(value);
+  const isPlainJson = /^[SN]S$/.test(kind.stored) && kind.stored === parts(value)[0];
+  return isPlainJson ? toJson(value) : isDocument(kind) || "BOOL" in value ? toTypedJson(value) : plain(value);
 }
 
-/** @param {Kind} kind @param {string} text @param {Value | null} former @returns {Value | null} */
-function valueOf(kind, text, former) {
+/** @param {Kind} kind @param {string} text @returns {Value | null} */
+function valueOf(kind, text) {
   if (!kind.isText && text.trim() === "") {
     return null;
   } else if (kind.stored === "JSON") {
-    return text.trim() === "null" ? JSON_NULL : fromJson(text, null);
+    return text.trim() === "null" ? JSON_NULL : fromJson(text);
   } else if (isDocument(kind) || kind.stored === "BOOL") {
-    return fromJson(text, /^.S$/.test(kind.stored) ? typed(kind.stored, []) : former);
+    const value = fromJson(text);
+    // The column says that a list stands for a set, and that text in it is Base64.
+    const elements = /^.S$/.test(kind.stored) && "L" in value ? value.L : null;
+    return elements ? setOf(elements.map((each) => (kind.stored === "BS" && "S" in each ? { B: each.S } : each))) : value;
   }
   return typed(kind.stored, kind.isText || kind.labels ? text : text.trim());
 }
@@ -54,7 +58,7 @@ export function valueField(kind, value, hint = "") {
     element,
     read() {
       try {
-        const edited = element.value === shown ? value : valueOf(kind, element.value, value);
+        const edited = element.value === shown ? value : valueOf(kind, element.value);
         // It refuses a malformed number or binary.
         literal(edited ?? { NULL: true });
         return edited;

@@ -23,14 +23,15 @@ export async function editCell(cell, table, item, name, onSaved) {
   const { element, read } = valueField(kind, value);
   const text = element.value;
 
-  async function save() {
+  /** @param {AbortSignal} signal */
+  async function save(signal) {
     const edited = read();
-    const before = await reread(table, item);
+    const before = await reread(table, item, { signal });
     if (!before || !same(attribute(before, name), value)) {
       throw new Error(CONFLICT);
     }
     const others = Object.entries(before).filter(([each]) => each !== name);
-    await update(table, before, Object.fromEntries(edited ? [...others, [name, edited]] : others));
+    await update(table, before, Object.fromEntries(edited ? [...others, [name, edited]] : others), { signal });
   }
 
   if (isDocument(kind) || text.length > LONGEST_IN_CELL || text.includes("\n")) {
@@ -46,20 +47,22 @@ export async function editCell(cell, table, item, name, onSaved) {
     element.onblur = null;
     fill(cell, content);
   };
-  let isSaving = false;
+  /** @type {AbortController | null} */
+  let saving = null;
   element.onblur = () => element.value === text && close();
   element.ondblclick = (event) => event.stopPropagation();
   element.onkeydown = async (event) => {
     if (event.key === "Escape") {
+      saving?.abort();
       close();
       await attempt(() => cell.focus());
     } else if (event.key === "Enter" && !event.shiftKey && !event.isComposing) {
       event.preventDefault();
-      if (!isSaving) {
-        isSaving = true;
+      if (!saving) {
+        const { signal } = (saving = new AbortController());
         element.onblur = null;
-        await attempt(() => save().then(onSaved));
-        isSaving = false;
+        await attempt(() => save(signal).then(onSaved));
+        saving = null;
       }
     }
   };

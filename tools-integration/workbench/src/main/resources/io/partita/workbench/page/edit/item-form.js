@@ -1,6 +1,6 @@
 /** A form for an item: one field for each column, or the whole item as JSON. */
 import { button, checkbox, el, fill, message, reason } from "../common/dom.js";
-import { fromJson, parsed, toJson } from "../common/json.js";
+import { fromJson, parsed, toTypedJson } from "../common/json.js";
 import { attribute, literal } from "../common/values.js";
 import { attributeList } from "./attributes.js";
 import { isDocument, valueField } from "./fields.js";
@@ -132,7 +132,7 @@ export function itemForm(table, stored) {
   /** @type {Record<string, (item: Item) => Mode>} */
   const modes = {
     Fields: (item) => fields(table, item, !stored),
-    JSON: (item) => jsonEditor(toJson({ M: item }), (text) => fromJson(text, { M: item })),
+    JSON: (item) => jsonEditor(toTypedJson({ M: item }), fromJson),
     "DynamoDB JSON": (item) => jsonEditor(JSON.stringify(item, null, 2), (text) => ({ M: parsed(text) })),
   };
   const element = el("div", "stack");

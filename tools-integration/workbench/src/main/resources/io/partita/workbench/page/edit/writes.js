@@ -1,11 +1,12 @@
 /** The statements that add, change and delete single items. */
-import { Refusal, openSession, run } from "../common/api.js";
+import { Refusal, openSession, run, withoutPosition } from "../common/api.js";
 import { columnNamed } from "../common/catalog.js";
 import { counted } from "../common/dom.js";
 import { isJsonNull } from "../common/json.js";
 import { addressOf, itemOf, selection } from "../common/rows.js";
 import { attribute, quotedName, same } from "../common/values.js";
 
+/** @typedef {import("../common/api.js").Options} Options */
 /** @typedef {import("../common/catalog.js").Table} Table */
 /** @typedef {import("../common/values.js").Item} Item */
 /** @typedef {import("../common/values.js").Value} Value */
@@ -35,26 +36,26 @@ export function operand(table, name, value) {
   return { sql: "S" in value && (!column?.isDeclared || column.stored === "ANY") ? "CAST(? AS VARCHAR)" : "?", value };
 }
 
-/** The whole item as it is now; an index may have only a part. @param {Table} table @param {Item} item @param {string} [session] */
-export async function reread(table, item, session) {
+/** The whole item as it is now; an index may have only a part. @param {Table} table @param {Item} item @param {Options} options */
+export async function reread(table, item, options = {}) {
   const { condition, parameters } = addressOf(table, item);
-  return (await run(`SELECT /*+ CONSISTENT */ ${selection(table)} WHERE ${condition}`, { session, parameters })).rows.map(itemOf).at(0);
+  return (await run(`SELECT /*+ CONSISTENT */ ${selection(table)} WHERE ${condition}`, { ...options, parameters })).rows.map(itemOf).at(0);
 }
 
-/** A position in the statement would mean nothing to the user, who never sees it. @param {string} sql @param {import("../common/api.js").Options} options */
+/** @param {string} sql @param {Options} options */
 function write(sql, options) {
   return run(sql, options).catch((failure) => {
-    failure.message = failure.message.replace(/^line \d+, column \d+: /, "");
+    failure.message = withoutPosition(failure);
     throw failure;
   });
 }
 
-/** A column that the item lacks gets its default. @param {Table} table @param {Item} item @param {string} [session] */
-export function insert(table, item, session) {
+/** A column that the item lacks gets its default. @param {Table} table @param {Item} item @param {Options} options */
+export function insert(table, item, options) {
   const operands = Object.entries(item).map(([name, value]) => operand(table, name, value));
   const values = `(${Object.keys(item).map(quotedName).join(", ")}) VALUES (${operands.map(({ sql }) => sql).join(", ")})`;
   return write(`INSERT INTO ${quotedName(table.name)} ${operands.length ? values : "DEFAULT VALUES"}`, {
-    session,
+    ...options,
     parameters: operands.map(({ value }) => value),
   });
 }
@@ -65,26 +66,30 @@ export function insert(table, item, session) {
  * @param {Table} table
  * @param {Item[]} items
  * @param {string} sql up to WHERE
- * @param {import("../common/api.js").Options} options a session is that of a model, which no other client has
+ * @param {Options} options a session is that of a model, which no other client has
  */
-async function writeUnlessChanged(table, items, sql, { session, parameters = [] }) {
+async function writeUnlessChanged(table, items, sql, { session, signal, parameters = [] }) {
   const own = session ? { session, close: () => run("ROLLBACK", { session }) } : await openSession("edit");
+  const options = { session: own.session, signal };
   try {
     await run("BEGIN ISOLATION LEVEL SERIALIZABLE", own);
     for (const item of items) {
-      if (!same(await reread(table, item, own.session), item)) {
+      if (!same(await reread(table, item, options), item)) {
         throw new Error(CONFLICT);
       }
     }
     for (const item of items) {
       const address = addressOf(table, item);
-      const { count } = await write(`${sql} WHERE ${address.condition}`, { ...own, parameters: [...parameters, ...address.parameters] });
+      const { count } = await write(`${sql} WHERE ${address.condition}`, {
+        ...options,
+        parameters: [...parameters, ...address.parameters],
+      });
       // The cascade of an earlier item may have deleted a later one.
       if (count > 1 || (count === 0 && item === items[0])) {
         throw new Error(`This would change ${counted(count, "row")} instead of one. Nothing was saved; use SQL.`);
       }
     }
-    await run("COMMIT", own);
+    await run("COMMIT", options);
   } catch (failure) {
     throw failure instanceof Refusal && failure.state === "40001" ? new Error(CONFLICT) : failure;
   } finally {
@@ -92,8 +97,8 @@ async function writeUnlessChanged(table, items, sql, { session, parameters = [] 
   }
 }
 
-/** Writes the attributes that differ. @param {Table} table @param {Item} before from `reread` @param {Item} after @param {string} [session] */
-export async function update(table, before, after, session) {
+/** Writes the attributes that differ. @param {Table} table @param {Item} before from `reread` @param {Item} after @param {Options} options */
+export async function update(table, before, after, options) {
   const changed = Object.keys({ ...before, ...after }).filter((name) => !same(attribute(before, name), attribute(after, name)));
   const fixed = changed.find((name) => isFixed(table, name));
   if (fixed) {
@@ -109,13 +114,13 @@ export async function update(table, before, after, session) {
   ];
   if (clauses.length > 0) {
     await writeUnlessChanged(table, [before], `UPDATE ${quotedName(table.name)} ${clauses.join(" ")}`, {
-      session,
+      ...options,
       parameters: set.map(({ value }) => value),
     });
   }
 }
 
-/** Deletes all of the items, or none. @param {Table} table @param {Item[]} items from `reread` @param {string} [session] */
-export function remove(table, items, session) {
-  return writeUnlessChanged(table, items, `DELETE FROM ${quotedName(table.name)}`, { session });
+/** Deletes all of the items, or none. @param {Table} table @param {Item[]} items from `reread` @param {Options} options */
+export function remove(table, items, options) {
+  return writeUnlessChanged(table, items, `DELETE FROM ${quotedName(table.name)}`, options);
 }

@@ -33,7 +33,10 @@ function keyColumns(keys, owner) {
 /** @param {Index["Projection"]} projection */
 function projected(projection) {
   const names = projection?.NonKeyAttributes ?? [];
-  const type = projection?.ProjectionType ?? "ALL";
+  const type = String(projection?.ProjectionType ?? "ALL").toUpperCase();
+  if (!["ALL", "INCLUDE", "KEYS_ONLY"].includes(type)) {
+    throw new Error(`the ProjectionType ${type} is none of ALL, INCLUDE and KEYS_ONLY`);
+  }
   return type === "ALL" ? "ALL" : type === "INCLUDE" && names.length ? `INCLUDE (${names.map(quotedName).join(", ")})` : "KEYS_ONLY";
 }
 

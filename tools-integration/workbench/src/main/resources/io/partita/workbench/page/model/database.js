@@ -1,11 +1,13 @@
 /** Takes a model from the database, and takes it or its changes there. */
-import { listing, run, unlessRefused } from "../common/api.js";
+import { listing, openSession, post, run, unlessRefused } from "../common/api.js";
 import { tables } from "../common/catalog.js";
 import { button, checkbox, counted, dialog, el, find, reason, stepping } from "../common/dom.js";
 import { mentions } from "../common/script.js";
+import { withoutNeedless } from "./differences.js";
 import { definedTable, schemaOf, sequencesOf } from "./schema.js";
 
 /** @typedef {import("./script-files.js").Model} Model */
+/** @typedef {import("./draft.js").DraftState} DraftState */
 
 const OF_MIGRATION_TOOL = /^(flyway_schema_history|databasechangelog(lock)?)$/i;
 
@@ -72,23 +74,43 @@ export async function loadFromDatabase() {
     ),
     progress,
   ];
-  return (
-    (await dialog("Load tables from the database", content, ["Load", async () => (model = await read(all, chosen(), progress))])) && model
-  );
+  const load = async () => {
+    if (chosen().size === 0) {
+      throw new Error("Tick at least one table.");
+    }
+    model = await read(all, chosen(), progress);
+  };
+  return (await dialog("Load tables from the database", content, ["Load", load])) && model;
 }
 
-/** Takes each statement off the list when it has run, so that a second attempt repeats none. @param {string[]} statements @param {HTMLElement} progress */
-async function runAll(statements, progress) {
-  const total = statements.length;
-  while (statements.length > 0) {
-    const done = total - statements.length;
-    stepping(progress, `Statement ${done + 1} of ${total}`, done, total);
-    await run(statements[0]).catch((cause) => {
-      throw new Error(`${reason(cause)}\nin ${statements[0].slice(0, 200)}\nThe ${counted(done, "statement")} before it took effect.`, {
-        cause,
+/**
+ * Runs statements in one transaction, if the database can undo definitions. Each is taken off the list when it has taken effect, so that a
+ * second attempt repeats none.
+ *
+ * @param {string[]} statements
+ * @param {HTMLElement} progress
+ * @param {AbortSignal} signal
+ */
+async function runAll(statements, progress, signal) {
+  const { session, close } = await openSession("edit");
+  try {
+    const { undoesDefinitions } = await post("session", { session });
+    const script = undoesDefinitions ? ["BEGIN", ...statements, "COMMIT"] : [...statements];
+    for (const [done, sql] of script.entries()) {
+      stepping(progress, `Statement ${done + 1} of ${script.length}`, done, script.length);
+      await run(sql, { session, signal }).catch((cause) => {
+        const effect = undoesDefinitions
+          ? sql === "COMMIT"
+            ? ""
+            : "The database is unchanged."
+          : `The ${counted(done, "statement")} before it took effect.`;
+        throw new Error(`${reason(cause)}\nin ${sql.slice(0, 200)}\n${effect}`, { cause });
       });
-    });
-    statements.shift();
+      statements.splice(0, undoesDefinitions ? 0 : 1);
+    }
+    statements.length = 0;
+  } finally {
+    await close();
   }
 }
 
@@ -97,9 +119,22 @@ export function unappliedChanges(model) {
   return (model.database === url() && model.unapplied) || [];
 }
 
-/** Returns what was done, or false. @param {Model} model */
-export async function applyChanges(model) {
+/** Whether the model belongs to this database, and that still has its tables. @param {Model} model @param {DraftState} state */
+export async function isCreated(model, state) {
+  return model.database === url() && (await tables()).some(({ name }) => state.tables.some((table) => table.name === name));
+}
+
+/** Returns what was done, or false. @param {Model} model @param {DraftState} state */
+export async function applyChanges(model, state) {
   const changes = unappliedChanges(model);
+  const all = (await tables()).filter(({ kind }) => kind === "TABLE");
+  const concerned = all
+    .map(({ name }) => name)
+    .filter((name) => state.tables.some((table) => table.name === name) || changes.some((sql) => mentions(sql, name)));
+  changes.splice(0, Infinity, ...(await withoutNeedless(changes, await read(all, new Set(concerned), el("div")), state.definitions)));
+  if (changes.length === 0) {
+    return "The database does not differ from the model.";
+  }
   const outcome = `Applied ${counted(changes.length, "change")}.`;
   const progress = el("div", "row");
   const drops = changes.some((sql) => mentions(sql, "DROP"));
@@ -111,28 +146,29 @@ export async function applyChanges(model) {
   return (
     (await dialog("Apply the changes to the database", content, [
       "Apply",
-      () => runAll(changes, progress),
+      (signal) => runAll(changes, progress, signal),
       drops ? "danger" : undefined,
     ])) && outcome
   );
 }
 
-/** Returns what was done, or false. @param {Model} model @param {import("./draft.js").DraftState} state */
+/** Returns what was done, or false. @param {Model} model @param {DraftState} state */
 export async function createTables(model, { tables: wanted, definitions, statements }) {
   const existing = (await tables()).find(({ name }) => wanted.some((table) => table.name === name));
   if (existing) {
     throw new Error(`The database has a table ${existing.name} already. Nothing was created; drop or rename it first.`);
   }
   const progress = el("div", "row");
-  const create = async (/** @type {string[]} */ script) => {
-    await runAll([...script], progress);
+  const create = async (/** @type {string[]} */ script, /** @type {AbortSignal} */ signal) => {
+    await runAll(script, progress, signal);
     Object.assign(model, { database: url(), unapplied: [] });
   };
-  const isCreated = await dialog(
+  const [withItems, withoutItems] = [[...statements], [...definitions]];
+  const isDone = await dialog(
     "Create the tables in the database",
     [el("pre", { tabIndex: 0 }, definitions.join(";\n")), progress],
-    ["Create with sample items", () => create(statements)],
-    ["Create", () => create(definitions)],
+    ["Create with sample items", (signal) => create(withItems, signal)],
+    ["Create", (signal) => create(withoutItems, signal)],
   );
-  return isCreated && `Created ${counted(wanted.length, "table")}.`;
+  return isDone && `Created ${counted(wanted.length, "table")}.`;
 }

@@ -41,7 +41,11 @@ export function editPattern(pattern, draft) {
         if (statements.length !== 1) {
           throw new Error("An access pattern is one statement.");
         }
-        await explain(statements[0].text, draft);
+        await explain(statements[0].text, draft).catch((cause) => {
+          throw cause.state === "07001"
+            ? new Error("Write an example value in place of each ?, so that the pattern can be planned and tried.", { cause })
+            : cause;
+        });
         Object.assign(pattern, { name: required(name), sql: statements[0].text });
       },
     ],

@@ -12,7 +12,7 @@ export function saveMigration(model, definitions) {
     ["all", "All definitions"],
   ]);
   const statements = () => (changes && scope.value === "changes" ? changes : definitions);
-  const text = () => writeScript({ ...model, name: name.value, statements: statements(), patterns: [] });
+  const text = () => writeScript({ name: name.value, description: model.description, statements: statements(), patterns: [] });
   const preview = el("pre", { tabIndex: 0 }, text());
   const fields = el("div", "row", field("Version", version), field("Name", name), changes && field("Content", scope));
   fields.oninput = () => (preview.textContent = text());

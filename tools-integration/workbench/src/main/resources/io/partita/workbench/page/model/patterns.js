@@ -1,8 +1,8 @@
 /** The access patterns of a model, each with the planner's verdict. */
 import { run } from "../common/api.js";
-import { button, dialog, el, message, reason } from "../common/dom.js";
+import { button, confirmed, dialog, el, message, reason } from "../common/dom.js";
 import { grid } from "../common/grid.js";
-import { explain, missingIndexes, picture, verdict } from "../common/plan.js";
+import { explain, missingIndexes, picture, steps, verdict } from "../common/plan.js";
 import { editPattern } from "./forms.js";
 
 /** @typedef {import("./script-files.js").Pattern} Pattern */
@@ -34,7 +34,10 @@ export async function patternList(patterns, draft, changing) {
       ),
       button(
         "Remove",
-        changing(() => patterns.splice(patterns.indexOf(pattern), 1)),
+        changing(
+          async () =>
+            (await confirmed("Remove the access pattern?", pattern.name, "Remove")) && patterns.splice(patterns.indexOf(pattern), 1),
+        ),
         "small",
       ),
     );
@@ -58,6 +61,11 @@ export async function patternList(patterns, draft, changing) {
       el("div", "row", el("h3", "spread", pattern.name), isPlanned && verdict(plan)),
       el("code", "faint", pattern.sql),
       advice,
+      isPlanned &&
+        missingIndexes(plan).length === 0 &&
+        steps(plan)
+          .flatMap((step) => step.advice ?? [])
+          .map((hint) => el("span", "faint", `It would not scan with ${hint}`)),
       actions,
     );
   }

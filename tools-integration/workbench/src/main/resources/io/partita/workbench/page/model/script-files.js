@@ -1,4 +1,5 @@
 /** A model as a SQL script: its title in a comment, its tables and items, and then its access patterns, each under its name. */
+import { parsed } from "../common/json.js";
 import { ended, statementsOf } from "../common/script.js";
 import { literal, quotedName } from "../common/values.js";
 
@@ -17,13 +18,21 @@ import { literal, quotedName } from "../common/values.js";
 
 const HEADING = "Access patterns";
 
+/** The last line of a model that belongs to a database, or has a migration. */
+const PENDING = /^-- Pending changes: (\{.*\})\s*$(?![^])/m;
+
 /** @param {string} script @param {string} name for a script without a title @returns {Model} */
 export function readScript(script, name) {
   const all = statementsOf(script);
   const heading = all.findIndex(({ comments }) => comments.includes(HEADING));
   const end = heading < 0 ? all.length : heading;
   const [title, ...description] = all[0]?.comments.filter((line) => line !== HEADING) ?? [];
+  const { unmigrated, version, unapplied, database } = parsed(PENDING.exec(script)?.[1] ?? "{}");
   return {
+    unmigrated,
+    version,
+    unapplied,
+    database,
     name: title ?? name,
     description: description.join(" "),
     statements: all.slice(0, end).map(({ text }) => text),
@@ -37,12 +46,13 @@ function comment(text) {
 }
 
 /** @param {Model} model */
-export function writeScript({ name, description, statements, patterns }) {
+export function writeScript({ name, description, statements, patterns, unmigrated, version, unapplied, database }) {
   const head = comment(name) + (description ? comment(description) : "");
   const tail = patterns.length
     ? `\n${comment(HEADING)}${patterns.map((pattern) => comment(pattern.name) + ended(pattern.sql)).join("")}`
     : "";
-  return head + statements.map(ended).join("") + tail;
+  const pending = unmigrated || unapplied ? `-- Pending changes: ${JSON.stringify({ unmigrated, version, unapplied, database })}\n` : "";
+  return head + statements.map(ended).join("") + tail + pending;
 }
 
 /** @param {string} table @param {import("../common/values.js").Item} item */

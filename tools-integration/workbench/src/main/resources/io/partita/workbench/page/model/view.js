@@ -1,8 +1,22 @@
 /** The view Model: designs tables in a draft, and takes them to files and to the database. */
-import { button, counted, dialog, download, el, empty, entry, fileButton, fill, frame, message, reason } from "../common/dom.js";
+import {
+  attempt,
+  button,
+  confirmed,
+  counted,
+  download,
+  el,
+  empty,
+  entry,
+  fileButton,
+  fill,
+  frame,
+  message,
+  reason,
+} from "../common/dom.js";
 import { rightsOn } from "../common/rights.js";
 import { readAmazonModel, writeAmazonModel } from "./amazon-files.js";
-import { applyChanges, createTables, loadFromDatabase, unappliedChanges } from "./database.js";
+import { applyChanges, createTables, isCreated, loadFromDatabase, unappliedChanges } from "./database.js";
 import { withLocalIndex } from "./definitions.js";
 import { openDraft } from "./draft.js";
 import { changeWithSql, editTitle } from "./forms.js";
@@ -89,9 +103,15 @@ export function modelView() {
 
   /** @param {Model | false | undefined} next */
   async function open(next) {
+    const isChanged = localStorage.getItem("model is changed") !== null;
     const ask = () =>
-      dialog("Replace the model?", [el("p", {}, `${model.name} has changes that are in no file.`)], ["Replace", () => null]);
-    if (next && (!localStorage.getItem("model is changed") || (await ask()))) {
+      confirmed(
+        "Replace the model?",
+        isChanged ? `${model.name} has changes that are in no file.` : `This closes ${model.name}.`,
+        "Replace",
+      );
+    const isHarmless = !isChanged && (!state?.tables.length || (next && next.statements.length > 0));
+    if (next && (isHarmless || (await ask()))) {
       await inTurn(async () => {
         await adopt(next);
         localStorage.removeItem("model is changed");
@@ -113,8 +133,11 @@ export function modelView() {
   async function deployment() {
     const { may, refusal } = await rightsOn();
     const changes = unappliedChanges(model).length;
+    if (!changes && may("CreateTable") && (await isCreated(model, state))) {
+      return el("span", "badge done", "The database has these tables");
+    }
     const deploy = async () => {
-      const outcome = await (changes ? applyChanges(model) : createTables(model, state));
+      const outcome = await (changes ? applyChanges(model, state) : createTables(model, state));
       keep();
       await inTurn(render);
       fill(notice, outcome && message("done", outcome));
@@ -124,7 +147,8 @@ export function modelView() {
       : el("span", "badge warning", refusal("create tables"));
   }
 
-  async function render() {
+  /** @param {boolean} isOwn false if another tab has made the model, which then has kept it */
+  async function render(isOwn = true) {
     state = await draft.state();
     model.statements = state.statements;
     const { tables, others } = state;
@@ -170,8 +194,17 @@ export function modelView() {
             button("Add table", newTable, "primary"),
           ),
     );
-    keep();
+    if (isOwn) {
+      keep();
+    }
   }
+
+  // All tabs share one model. Otherwise the last to change its own would overwrite the others' work.
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key === "model" && newValue && draft) {
+      attempt(() => inTurn(() => adopt(JSON.parse(localStorage.getItem("model") ?? newValue)).then(() => render(false))));
+    }
+  });
 
   const save = (/** @type {string} */ ending, /** @type {string} */ text) => download(stemOf(model.name) + ending, new Blob([text]));
   const saving = el(
@@ -201,6 +234,6 @@ export function modelView() {
   );
   return {
     element: frame("Open and save", side, el("section", "content", progress, body)),
-    show: () => inTurn(async () => draft ?? adopt(JSON.parse(localStorage.getItem("model") ?? "null") ?? model).then(render)),
+    show: () => inTurn(async () => draft ?? adopt(JSON.parse(localStorage.getItem("model") ?? "null") ?? model).then(() => render())),
   };
 }

@@ -1,7 +1,7 @@
 /** Backups, histories, and their restores. */
 import { listing, run } from "../common/api.js";
 import { tables } from "../common/catalog.js";
-import { button, choice, dialog, el, field } from "../common/dom.js";
+import { button, choice, dialog, el, field, message, required } from "../common/dom.js";
 import { figure, grid } from "../common/grid.js";
 import { rightsOn } from "../common/rights.js";
 import { quotedName, quotedText } from "../common/values.js";
@@ -14,24 +14,46 @@ async function backUp() {
       .sort((a, b) => b.kind.localeCompare(a.kind))
       .map(({ name }) => name),
   );
-  return dialog("Back up a table", [field("Table", table)], ["Back up", () => run(`BACKUP TABLE ${quotedName(table.value)}`)]);
+  if (table.length === 0) {
+    throw new Error("The database has no table to back up.");
+  }
+  return dialog(
+    "Back up a table",
+    [field("Table", table)],
+    ["Back up", (signal) => run(`BACKUP TABLE ${quotedName(table.value)}`, { signal })],
+  );
 }
 
 /** @param {Record<string, string>} backup a row of SHOW BACKUPS */
-function restore(backup) {
+async function restore(backup) {
   const target = el("input", { value: `${backup.table_name}_restored` });
   const time = el("input", { value: backup.latest });
   const isHistory = backup.earliest !== backup.latest || backup.id === "";
   const source = () => (isHistory ? `AT TIMESTAMP ${quotedText(time.value)}` : `FROM BACKUP ${quotedText(backup.id)}`);
-  return dialog(
+  /** @type {string[]} */
+  let warnings = [];
+  const isRestored = await dialog(
     `Restore ${backup.table_name}`,
     [
       field("New table", target),
       isHistory && field("Time", time),
       isHistory && el("p", "faint", `The history begins at ${backup.earliest}.`),
     ],
-    ["Restore", () => run(`RESTORE TABLE ${quotedName(backup.table_name)} AS ${quotedName(target.value)} ${source()}`)],
+    [
+      "Restore",
+      async (signal) =>
+        ({ warnings } = await run(`RESTORE TABLE ${quotedName(backup.table_name)} AS ${quotedName(required(target))} ${source()}`, {
+          signal,
+        })),
+    ],
   );
+  if (isRestored) {
+    await dialog(
+      `Restored as ${required(target)}`,
+      warnings.map((warning) => message("warning", warning)),
+    );
+  }
+  return isRestored;
 }
 
 /** @param {() => unknown} onChange */

@@ -21,6 +21,8 @@ function stop(session) {
       throw new Error("The session has ended already.");
     }
   };
+  /** An idle session has no statement to cancel, and would keep its locks. @type {import("../common/dom.js").Action[]} */
+  const cancelling = session.state === "active" ? [["Cancel its statement", signal("pg_cancel_backend")]] : [];
   return dialog(
     `Session ${session.pid}`,
     [
@@ -28,7 +30,7 @@ function stop(session) {
       session.xact_start && el("p", {}, `Its transaction began at ${session.xact_start}.`),
       el("p", "faint", "Ending the session rolls its transaction back and frees its locks. Its client has to connect again."),
     ],
-    ["Cancel its statement", signal("pg_cancel_backend")],
+    ...cancelling,
     ["End the session", signal("pg_terminate_backend"), "danger"],
   );
 }

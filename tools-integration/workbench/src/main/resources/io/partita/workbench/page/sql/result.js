@@ -26,10 +26,10 @@ function rowsOf(sql, { columns, rows }) {
     : grid(columns, rows);
 }
 
-/** Runs a statement. @param {string} sql @param {import("../common/api.js").Cursor} cursor @param {string} session @param {HTMLElement} progress */
-export async function resultOf(sql, cursor, session, progress) {
+/** Runs a statement. @param {string} sql @param {import("../common/api.js").Cursor} cursor @param {import("../common/api.js").Options} options @param {HTMLElement} progress */
+export async function resultOf(sql, cursor, options, progress) {
   const begin = performance.now();
-  const page = await withProgress(progress, cursor.task, cursor.run(sql, PAGE, { session }));
+  const page = await withProgress(progress, cursor.task, cursor.run(sql, PAGE, options));
   const time = `${Math.round(performance.now() - begin)} ms`;
   const element = el("div", "stack");
   const status = el("div", "stack");
@@ -44,15 +44,19 @@ export async function resultOf(sql, cursor, session, progress) {
     exportRows(status, "result", [el("p", "faint", "The query runs again, and the file gets all its rows.")], (format) => {
       const repeated = page.columns.find((name, i) => page.columns.indexOf(name) < i);
       if (repeated && format !== "csv") {
-        throw new Error(`Two columns are called ${repeated}, and JSON would keep only one. Rename one with AS, or export CSV.`);
+        throw new Error(`Two columns are called ${repeated}, and this format would keep only one. Rename one with AS, or export CSV.`);
       }
-      return { sql, session };
+      return { sql, session: options.session };
     });
 
   function show() {
     const hasRows = page.columns.length > 0;
     const outcome =
-      hasRows || page.count < 0 ? counted(page.rows.length, "row") : page.count ? `${counted(page.count, "row")} written` : "OK";
+      hasRows || page.count < 0
+        ? counted(page.rows.length, "row")
+        : page.count || /^(INSERT|UPSERT|UPDATE|DELETE|MERGE|WITH)\b/i.test(sql)
+          ? `${counted(page.count, "row")} written`
+          : "OK";
     fill(
       element,
       el(

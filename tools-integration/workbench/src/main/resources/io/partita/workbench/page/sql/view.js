@@ -1,6 +1,7 @@
 /** The view SQL: an editor, its history, and the results of a script. */
 import { Cursor, openSession } from "../common/api.js";
 import { button, el, empty, entry, fill, frame, message, reason } from "../common/dom.js";
+import { cut } from "../common/grid.js";
 import { explain, picture, verdict } from "../common/plan.js";
 import { editor } from "./editor.js";
 import { resultOf } from "./result.js";
@@ -24,7 +25,7 @@ export function sqlView() {
   );
   const runButton = button("Run", () => each(execute), "primary");
   const cancel = Object.assign(
-    button("Cancel", () => stop()),
+    button("Cancel", () => stop.abort()),
     { disabled: true },
   );
   const input = editor(() => runButton.click());
@@ -33,7 +34,7 @@ export function sqlView() {
   const transaction = transactionBar(connected, (messages) => fill(results, messages));
   /** Those of the results that show. @type {Cursor[]} */
   const cursors = [];
-  let isStopped = false;
+  let stop = new AbortController();
 
   /** @returns {string[]} */
   const history = () => JSON.parse(localStorage.getItem("history") ?? "[]");
@@ -56,12 +57,7 @@ export function sqlView() {
     showHistory();
   }
 
-  function stop() {
-    isStopped = true;
-    return cursors.at(-1)?.cancel();
-  }
-
-  /** Stops at the first statement that fails. @param {(statement: ScriptStatement) => Promise<HTMLElement>} work @param {number} linesBefore that the work adds */
+  /** Stops at the first statement that fails, or that the user declines. @param {(statement: ScriptStatement) => Promise<HTMLElement | null>} work @param {number} linesBefore that the work adds */
   async function each(work, linesBefore = 0) {
     const statements = input.statements();
     if (statements.length === 0 || runButton.disabled) {
@@ -71,15 +67,22 @@ export function sqlView() {
     await connected();
     cursors.splice(0).forEach((cursor) => cursor.close());
     fill(results);
-    [runButton.disabled, transaction.element.disabled, cancel.disabled, isStopped] = [true, true, false, false];
+    [runButton.disabled, transaction.element.disabled, cancel.disabled, stop] = [true, true, false, new AbortController()];
     for (const statement of statements) {
+      if (stop.signal.aborted) {
+        results.append(message("warning", "Cancelled; the remaining statements did not run."));
+        break;
+      } else if (statements.length > 1) {
+        results.append(el("code", "faint", cut(statement.text.replace(/\s+/g, " "))));
+      }
       try {
-        results.append(isStopped ? message("warning", "Cancelled; the remaining statements did not run.") : await work(statement));
+        const outcome = await work(statement);
+        results.append(outcome ?? message("warning", "The statement did not run."));
+        if (!outcome) {
+          break;
+        }
       } catch (failure) {
         results.append(message("error", input.mark(statement, reason(failure), linesBefore)));
-        isStopped = true;
-      }
-      if (isStopped) {
         break;
       }
     }
@@ -89,18 +92,18 @@ export function sqlView() {
 
   /** @param {ScriptStatement} statement */
   async function execute({ text }) {
-    if (!(await confirmWrite(text, { session }))) {
-      isStopped = true;
-      return message("warning", "The statement did not run.");
+    const options = { session, signal: stop.signal };
+    if (!(await confirmWrite(text, options)) || stop.signal.aborted) {
+      return null;
     }
     const own = new Cursor();
     cursors.push(own);
-    return resultOf(text, own, session, progress);
+    return resultOf(text, own, options, progress);
   }
 
   /** @param {ScriptStatement} statement */
   async function showPlan({ text }) {
-    const plan = await explain(text, { session });
+    const plan = await explain(text, { session, signal: stop.signal });
     return el("div", "stack", verdict(plan), el("div", "plan", picture(plan)));
   }
 

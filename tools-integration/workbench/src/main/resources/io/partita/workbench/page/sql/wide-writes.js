@@ -60,6 +60,9 @@ export async function confirmWrite(sql, options) {
       return true;
     }
   } catch (failure) {
+    if (options.signal?.aborted) {
+      return false;
+    }
     // The statement fails in the same way, and its message has the right position.
     if (failure instanceof Refusal && failure.state.startsWith("42")) {
       return true;
@@ -74,7 +77,9 @@ export async function confirmWrite(sql, options) {
     }
     effect = rows < 0 ? effect : `It changes ${counted(rows, "row")}.`;
   } catch (failure) {
-    if (isWhole && failure instanceof Refusal && failure.state === "42P01" && failure.message.includes("there is no table")) {
+    if (options.signal?.aborted) {
+      return false;
+    } else if (isWhole && failure instanceof Refusal && failure.state === "42P01" && failure.message.includes("there is no table")) {
       return true;
     }
     effect = `Its rows could not be counted: ${reason(failure)}`;

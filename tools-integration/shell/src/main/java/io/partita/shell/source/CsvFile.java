@@ -3,7 +3,6 @@ package io.partita.shell.source;
 import io.partita.shell.source.CsvColumn.CsvDialect;
 import io.partita.shell.source.TextLines.Line;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,55 +11,108 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of a CSV file (RFC 4180, UTF-8). A field without quotes and without text is an absent attribute. What the file
- * leaves open (its separator, a title above the header, how it writes numbers) its first megabyte tells.
+ * A CSV file (RFC 4180). A field without quotes and without text is an absent attribute. Its first megabyte shows the separator and the
+ * header, and all its records show the types of the columns.
  */
-public final class CsvRecords implements RecordSource {
+public final class CsvFile {
     private static final Pattern SPACES = Pattern.compile("^[\\s\\u00A0]+|[\\s\\u00A0]+$");
-    private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?totals?:?|sum:?|summe:?|gesamt:?");
+    private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?totals?:?|sum:?|summe:?|gesamt(summe)?:?");
 
-    private final CsvRecordReader reader;
-    private final Deque<CsvRecord> sample = new ArrayDeque<>();
+    private final IOSupplier<FileSample> text;
     private final List<String> notes = new ArrayList<>();
+    private final char separator;
+    private final QuoteStyle quotes;
     private final CsvColumns columns;
-    private @Nullable CsvRecord last;
+
+    /** The line before the first record. */
+    private final long lastAbove;
+
+    private long lineOfTotals = -1;
 
     /**
-     * Reads the header and a sample of the records.
+     * Reads the whole file once.
      *
+     * @param isSheet whether the text was made of a workbook, so that its separator, quotes and numbers need no guess
      * @throws IOException if the file has no usable header, or cannot be understood without being told more
      */
-    public CsvRecords(InputStream input, CsvOptions options) throws IOException {
-        this(FileSample.of(input, null), options);
+    CsvFile(IOSupplier<FileSample> text, CsvOptions given, boolean isSheet) throws IOException {
+        this.text = text;
+        CsvOptions options = isSheet
+                ? new CsvOptions(
+                        ',',
+                        given.header(),
+                        given.columns(),
+                        given.types(),
+                        given.otherwise(),
+                        given.nullText(),
+                        DecimalStyle.POINT,
+                        true,
+                        given.attributes())
+                : given;
+        try (CsvRecordReader reader = new CsvRecordReader(new TextLines(text.get()))) {
+            this.separator = layOut(reader, options);
+            CsvRecord header = options.header() ? header(reader) : null;
+            Deque<CsvRecord> sample = takeSample(reader);
+            this.lastAbove =
+                    sample.isEmpty() ? Long.MAX_VALUE : sample.element().line() - 1;
+            this.quotes = isSheet ? QuoteStyle.TEXTS : quotes(header, sample);
+            CsvDialect dialect = new CsvDialect(
+                    separator, quotes, options.nullText(), options.decimals() != null, options.rawText());
+            List<String> names = header == null
+                    ? options.columns()
+                    : header.fields().stream()
+                            .map(dialect::restored)
+                            .map(field -> field.quoted() && !isSheet
+                                    ? field.text()
+                                    : SPACES.matcher(field.text()).replaceAll(""))
+                            .toList();
+            requireWidth(names, sample);
+            if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
+                notes.add(
+                        "every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");
+            }
+            this.columns = new CsvColumns(names, options, dialect, sample);
+            noteSpaces(header, sample);
+            judge(() -> sample.isEmpty() ? reader.read() : sample.remove());
+        }
     }
 
-    CsvRecords(FileSample beginning, CsvOptions options) throws IOException {
-        this.reader = new CsvRecordReader(new TextLines(beginning));
-        char separator = layOut(options);
-        CsvRecord header = options.header() ? header() : null;
-        takeSample();
-        QuoteStyle quotes = quotes(header, sample);
-        CsvDialect dialect =
-                new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null, options.rawText());
-        List<String> names = header == null
-                ? options.columns()
-                : header.fields().stream()
-                        .map(dialect::restored)
-                        .map(CsvRecords::name)
-                        .toList();
-        requireWidth(names);
-        if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
-            notes.add("every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");
+    /** Shows every record to the columns, except for a last line of totals. */
+    private void judge(IOSupplier<@Nullable CsvRecord> records) throws IOException {
+        CsvRecord last = null;
+        for (CsvRecord record = records.get(); record != null; record = records.get()) {
+            if (record.width() > 0 && fits(record, columns.count())) {
+                if (last != null) {
+                    columns.sample(last);
+                }
+                last = record;
+            }
         }
-        this.columns = new CsvColumns(names, options, dialect, sample);
-        noteSpaces(header);
+        if (last != null && isCalledTotal(last) && columns.haveSumIn(last)) {
+            lineOfTotals = last.line();
+        } else if (last != null) {
+            columns.sample(last);
+            if (isCalledTotal(last)) {
+                notes.add("line " + last.line()
+                        + " is called a total, but has the sum of no column, so it is read as a record");
+            }
+        }
+        columns.settle();
+    }
+
+    private static boolean isCalledTotal(CsvRecord record) {
+        return record.fields().stream()
+                .filter(field -> !field.isAbsent())
+                .limit(1)
+                .anyMatch(field -> TOTAL.matcher(field.content()).matches());
     }
 
     /** Finds the separator, and passes over what stands above the header. */
-    private char layOut(CsvOptions options) throws IOException {
+    private char layOut(CsvRecordReader reader, CsvOptions options) throws IOException {
         List<Line> lines = reader.peek(FileSample.LENGTH);
         Character named = CsvLayout.named(lines);
         if (named != null) {
@@ -80,7 +132,7 @@ public final class CsvRecords implements RecordSource {
         return layout.separator();
     }
 
-    private CsvRecord header() throws IOException {
+    private static CsvRecord header(CsvRecordReader reader) throws IOException {
         CsvRecord header = reader.read();
         if (header == null) {
             throw new IOException("the file is empty; its first line should name the columns");
@@ -91,26 +143,22 @@ public final class CsvRecords implements RecordSource {
         return header;
     }
 
-    private static String name(CsvField field) {
-        return field.quoted() ? field.text() : SPACES.matcher(field.text()).replaceAll("");
-    }
-
-    private void takeSample() throws IOException {
+    private static Deque<CsvRecord> takeSample(CsvRecordReader reader) throws IOException {
+        Deque<CsvRecord> sample = new ArrayDeque<>();
         long characters = 0;
-        while (characters < FileSample.LENGTH) {
-            CsvRecord record = reader.read();
-            if (record == null) {
-                return;
-            }
+        for (CsvRecord record = reader.read();
+                record != null;
+                record = characters < FileSample.LENGTH ? reader.read() : null) {
             sample.add(record);
             for (CsvField field : record.fields()) {
                 characters += field.text().length() + 1;
             }
         }
+        return sample;
     }
 
     /** Refuses a file whose header belongs to other records than it has. */
-    private void requireWidth(List<String> names) throws IOException {
+    private static void requireWidth(List<String> names, Collection<CsvRecord> sample) throws IOException {
         CsvRecord misfit = null;
         int misfits = 0;
         for (CsvRecord record : sample) {
@@ -152,7 +200,7 @@ public final class CsvRecords implements RecordSource {
     }
 
     /** Says that texts lose the spaces around them, unless the header shows that they belong to the separators. */
-    private void noteSpaces(@Nullable CsvRecord header) {
+    private void noteSpaces(@Nullable CsvRecord header, Collection<CsvRecord> sample) {
         boolean isSpaced = header != null
                 && header.fields().size() > 1
                 && header.fields().stream()
@@ -170,26 +218,13 @@ public final class CsvRecords implements RecordSource {
         }
     }
 
-    private void noteTotals() {
-        if (last != null) {
-            String first = last.fields().stream()
-                    .filter(field -> !field.isAbsent())
-                    .findFirst()
-                    .map(CsvField::content)
-                    .orElse("");
-            if (TOTAL.matcher(first).matches()) {
-                notes.add("line " + last.line() + " looks like a total of the other lines, and is read as a record");
-            }
-        }
-    }
-
     private static boolean fits(CsvRecord record, int columns) {
         return record.fields().size() == columns || (record.fields().size() > columns && record.width() <= columns);
     }
 
-    @Override
-    public List<String> notes() {
-        return Stream.concat(notes.stream(), columns.notes().stream()).toList();
+    /** Whether quotes say which fields are text, as in an export. */
+    public boolean marksText() {
+        return quotes == QuoteStyle.TEXTS;
     }
 
     /** Adds a note for each column of {@code --types} that the file lacks. */
@@ -218,39 +253,55 @@ public final class CsvRecords implements RecordSource {
         }
     }
 
-    /** The columns that are read, in the order of the file. */
-    public List<String> names() {
-        return columns.read();
+    /** The records, with some notes before those of the file. */
+    RecordSource read(List<String> firstNotes) throws IOException {
+        CsvRecordReader reader = new CsvRecordReader(new TextLines(text.get()));
+        reader.setSeparator(separator);
+        return new RecordSource() {
+            @Override
+            public @Nullable SourceRecord next() throws IOException {
+                CsvRecord record = reader.read();
+                while (record != null
+                        && (record.line() <= lastAbove || (record.problem() == null && record.width() == 0))) {
+                    record = reader.read();
+                }
+                return record == null ? null : converted(record);
+            }
+
+            @Override
+            public List<String> columns() {
+                return columns.read();
+            }
+
+            @Override
+            public List<String> notes() {
+                return Stream.of(firstNotes, notes, columns.notes())
+                        .flatMap(List::stream)
+                        .toList();
+            }
+
+            @Override
+            public void close() throws IOException {
+                reader.close();
+            }
+        };
     }
 
-    @Override
-    public @Nullable SourceRecord next() throws IOException {
-        CsvRecord record = sample.isEmpty() ? reader.read() : sample.remove();
-        while (record != null && record.problem() == null && record.width() == 0) {
-            record = sample.isEmpty() ? reader.read() : sample.remove();
-        }
-        if (record == null) {
-            noteTotals();
-            last = null;
-            return null;
-        }
-        last = record;
+    private SourceRecord converted(CsvRecord record) {
         if (record.problem() != null) {
             return new SourceRecord.Malformed(record.line(), record.problem());
-        }
-        if (!fits(record, columns.count())) {
+        } else if (!fits(record, columns.count())) {
             return new SourceRecord.Malformed(
                     record.line(), record.fields().size() + " fields, but there are " + columns.count() + " columns");
+        } else if (record.line() == lineOfTotals) {
+            return new SourceRecord.Malformed(
+                    record.line(),
+                    "this is the total of the other lines, and a sum would count it twice; delete the line");
         }
         try {
             return new SourceRecord.Item(record.line(), columns.attributes(record));
         } catch (IllegalArgumentException e) {
             return new SourceRecord.Malformed(record.line(), String.valueOf(e.getMessage()));
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        reader.close();
     }
 }
