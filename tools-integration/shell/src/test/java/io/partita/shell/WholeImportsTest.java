@@ -69,6 +69,27 @@ class WholeImportsTest {
     }
 
     @Test
+    void aFractionIsNotRoundedIntoAColumnOfWholeNumbers() throws Exception {
+        sql("CREATE TABLE t (id INT PRIMARY KEY, n INT)");
+
+        assertThat(CommandRun.of("import", url, file("id;n\n1;1.250\n2;2.500\n"), "--table", "t")
+                        .errors())
+                .contains("column n takes whole numbers");
+        assertThat(CommandRun.of("import", url, file("id,n\n1,2.0\n"), "--table", "t")
+                        .code())
+                .isZero();
+        assertThat(CommandRun.of(
+                                "export",
+                                url,
+                                "--query",
+                                "SELECT id, n AS id FROM t",
+                                "-o",
+                                directory.resolve("t.jsonl"))
+                        .errors())
+                .contains("two columns are called id");
+    }
+
+    @Test
     void aRefusedFileLeavesNoTable() throws Exception {
         Path file = file("id,n\n" + numbered(700) + "5,1\n");
 

@@ -138,6 +138,7 @@ final class DataViewTest {
         Browser page = scene.open("Data")
                 .shows("No items")
                 .upload(scene.file("in.csv", "\uFEFFid;name\r\n1;Köln\r\nx;wrong\r\n2;=1+1\r\n"))
+                .choose("If a record fails", "Leave it out")
                 .confirm("Import")
                 .shows("2 items written, 1 line failed", "line 3", "Köln");
         page.upload(scene.file("in.xml", "<?xml version='1.0'?>" + " ".repeat(3_000_000)))
@@ -267,7 +268,7 @@ final class DataViewTest {
         page.write("{\"id\": \"b\"}").click("Save").shows("id is a part of the key");
         page.write(
                         "{\"id\": \"a\", \"code\": " + DIGITS
-                                + ", \"n\": \"7\", \"tags\": [\"x\", \"y\"], \"seal\": \"AQ==\", \"__proto__\": {\"\\\"\": [null]}}")
+                                + ", \"n\": \"7\", \"tags\": <<\"x\", \"y\">>, \"seal\": X'01', \"__proto__\": {\"\\\"\": [null]}}")
                 .click("DynamoDB JSON")
                 .shows("\"SS\"", "\"B\"")
                 .click("Fields")

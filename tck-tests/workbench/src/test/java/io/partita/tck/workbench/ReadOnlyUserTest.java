@@ -90,9 +90,10 @@ final class ReadOnlyUserTest {
                 WorkbenchProcess workbench = new WorkbenchProcess(server.url() + bob);
                 Connection connection = DriverManager.getConnection(server.url() + admin);
                 Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "CREATE TABLE notes (id INT PRIMARY KEY, text TEXT); CREATE TABLE pay (id INT PRIMARY KEY, amount INT)");
-            statement.execute("INSERT INTO notes VALUES (1, 'draft'); INSERT INTO pay VALUES (1, 4711)");
+            statement.execute("CREATE TABLE notes (id INT PRIMARY KEY, text TEXT)");
+            statement.execute("CREATE TABLE pay (id INT PRIMARY KEY, amount INT)");
+            statement.execute("INSERT INTO notes VALUES (1, 'draft')");
+            statement.execute("INSERT INTO pay VALUES (1, 4711)");
 
             Browser page = scene.open(workbench).shows("bob", "draft").lacks("New table");
             page.click("Edit")

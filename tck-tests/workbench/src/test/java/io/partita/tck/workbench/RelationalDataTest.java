@@ -163,7 +163,7 @@ final class RelationalDataTest {
                 .type("Value of net", "10")
                 .type("Value of placed", "2026-04-01 12:00+02:00")
                 .confirm("Save")
-                .shows("2026-04-01T10:00:00.000Z\tshipped\t10\t12");
+                .shows("2026-04-01T10:00:00.000Z\tshipped\t10.00\t12.00");
     }
 
     @Test

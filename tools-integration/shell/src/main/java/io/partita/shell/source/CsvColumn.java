@@ -131,7 +131,10 @@ final class CsvColumn {
 
     boolean isAbsent(CsvField field) {
         return dialect.isAbsent(field)
-                || (field.text().isBlank() && type != ColumnType.AUTO && type != ColumnType.TEXT);
+                || (field.text().isBlank()
+                        && type != ColumnType.AUTO
+                        && type != ColumnType.TEXT
+                        && type != ColumnType.BINARY);
     }
 
     /**

@@ -71,6 +71,11 @@ public final class CsvFile {
                                     : SPACES.matcher(field.text()).replaceAll(""))
                             .toList();
             requireWidth(names, sample);
+            if (header != null && ColumnEvidence.isNumber(names.get(0))) {
+                notes.add(
+                        "line " + header.line()
+                                + " begins with a number, and was read as the header; --no-header with --columns reads it as a record");
+            }
             if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
                 notes.add(
                         "every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");

@@ -29,7 +29,8 @@ public enum FileForm {
         if (name.toLowerCase(Locale.ROOT).endsWith(".parquet")) {
             return PARQUET;
         }
-        throw new IllegalArgumentException("the name " + name + " does not show the format; add --format");
+        throw new IllegalArgumentException("the name " + name
+                + " shows no format that an export writes; end it with .csv, .jsonl or .parquet, or add --format");
     }
 
     /**

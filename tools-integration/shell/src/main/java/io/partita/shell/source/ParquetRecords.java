@@ -44,7 +44,7 @@ final class ParquetRecords implements RecordSource {
     private static IOException unreadable(RuntimeException cause) {
         return new IOException(
                 "this Parquet file cannot be read; check that it is complete, and not compressed as a whole: "
-                        + cause.getMessage(),
+                        + String.valueOf(cause.getMessage()).replaceFirst("\\S+@\\p{XDigit}+ ", "it "),
                 cause);
     }
 

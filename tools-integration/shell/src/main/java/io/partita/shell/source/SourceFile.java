@@ -2,6 +2,7 @@ package io.partita.shell.source;
 
 import io.partita.shell.encoding.FileName;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -124,6 +125,13 @@ public final class SourceFile implements Closeable {
             @Override
             protected void afterRead(int count) throws IOException {
                 watcher.accept(SourceFile.this);
+            }
+
+            @Override
+            protected void handleIOException(IOException failure) throws IOException {
+                throw failure instanceof EOFException
+                        ? new IOException("the compressed file ends too early; check that it is complete", failure)
+                        : failure;
             }
         };
     }

@@ -162,9 +162,15 @@ final class Workbook implements Closeable {
             throw new ExcelReaderException("the formula in " + cell.getAddress()
                     + " has no stored result; open the file in a spreadsheet, and save it");
         } else if (!hasValue(cell)) {
+            if (cell.getType() == CellType.FORMULA
+                    && notes.stream().noneMatch(note -> note.startsWith("the formula"))) {
+                notes.add(
+                        "the formula in " + cell.getAddress()
+                                + " has an empty result; if a program has written the file, open it in a spreadsheet, and save it");
+            }
             return "";
         } else if (cell.getValue() instanceof BigDecimal number) {
-            return number(cell, number.round(SHOWN_DIGITS).stripTrailingZeros());
+            return number(cell, (number.scale() > 0 ? number.round(SHOWN_DIGITS) : number).stripTrailingZeros());
         }
         String text = cell.getValue().toString();
         return cell.getValue() instanceof Boolean || cell.getType() == CellType.ERROR ? text : quoted(text);

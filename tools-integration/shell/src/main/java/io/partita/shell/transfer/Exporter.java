@@ -124,6 +124,12 @@ public final class Exporter {
         PartitaResultSet stored = result.unwrap(PartitaResultSet.class);
         CellReader reader = new CellReader(result);
         List<String> labels = reader.labels();
+        for (String label : labels) {
+            if (labels.indexOf(label) != labels.lastIndexOf(label)) {
+                throw new IOException("two columns are called " + label
+                        + ", and this format would keep only one; rename one with AS, or export CSV");
+            }
+        }
         while (result.next()) {
             if (ofWholeItems != null && stored.getStored(1) instanceof Map<?, ?> whole) {
                 write(whole, form, ofWholeItems.in(whole));

@@ -75,6 +75,7 @@ public final class FileImport implements Closeable {
         try {
             check(reading, demands);
             this.survey = new FileSurvey(records, file, List.of());
+            refuseFractions(found == null ? wanted.wholeColumns() : found.whole());
         } catch (IOException | RuntimeException failure) {
             records.close();
             throw failure;
@@ -96,6 +97,17 @@ public final class FileImport implements Closeable {
         }
         if (reading.csv().rawText() && records.form() != FileForm.CSV) {
             throw new IOException("--raw-text is for CSV only; leave it out");
+        }
+    }
+
+    /** An INSERT would round them. */
+    private void refuseFractions(Set<String> wholeColumns) throws IOException {
+        for (ColumnProfile column : survey.columns()) {
+            if (column.scale() > 0 && wholeColumns.stream().anyMatch(column.name()::equalsIgnoreCase)) {
+                throw new IOException(
+                        "column " + column.name()
+                                + " takes whole numbers, but the file has fractions; give it the type NUMERIC, or name the decimal sign with --decimal");
+            }
         }
     }
 

@@ -141,6 +141,12 @@ public record NewTable(String table, List<KeyColumn> keys, List<String> primaryK
         }
     }
 
+    Set<String> wholeColumns() {
+        return types.keySet().stream()
+                .filter(name -> types.get(name) == ProposedType.BIGINT)
+                .collect(Collectors.toSet());
+    }
+
     /** What the table will demand of its items. */
     public TableKey key() {
         List<String> names =

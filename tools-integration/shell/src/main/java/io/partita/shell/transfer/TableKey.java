@@ -10,6 +10,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -26,18 +27,20 @@ import java.util.TreeMap;
  * @param required the attributes of the primary key that have no default and are no identity
  * @param names the names of all attributes, declared or sampled, in the order of {@code SELECT *}
  * @param sampled the types of the undeclared attributes that have one
+ * @param whole the declared columns of whole numbers
  */
 public record TableKey(
         List<String> attributes,
         Map<String, ColumnType> types,
         List<String> required,
         Set<String> names,
-        Map<String, ColumnType> sampled) {
+        Map<String, ColumnType> sampled,
+        Set<String> whole) {
     /** What the metadata remarks of columns that nobody has declared. */
     private static final String SAMPLED = "seen in a sample";
 
     public TableKey(List<String> attributes, Map<String, ColumnType> types, List<String> required, Set<String> names) {
-        this(attributes, types, required, names, Map.of());
+        this(attributes, types, required, names, Map.of(), Set.of());
     }
 
     public TableKey {
@@ -72,6 +75,7 @@ public record TableKey(
         Map<String, ColumnType> types = new HashMap<>();
         Map<String, ColumnType> sampled = new HashMap<>();
         Set<String> names = new LinkedHashSet<>();
+        Set<String> whole = new HashSet<>();
         boolean isView;
         try (ResultSet views = metadata.getTables(null, null, NamePattern.of(table, metadata), new String[] {"VIEW"})) {
             isView = views.next();
@@ -86,6 +90,9 @@ public record TableKey(
                 boolean isOfAnyType = typeName.equalsIgnoreCase("ANY")
                         || typeName.toUpperCase(Locale.ROOT).startsWith("JSONB");
                 if (isDeclared(rows) && !(isView && isOfAnyType)) {
+                    if (Set.of(Types.SMALLINT, Types.INTEGER, Types.BIGINT).contains(rows.getInt("DATA_TYPE"))) {
+                        whole.add(rows.getString("COLUMN_NAME"));
+                    }
                     types.put(rows.getString("COLUMN_NAME"), type(rows.getInt("DATA_TYPE"), typeName));
                 } else if (!isOfAnyType) {
                     sampled.put(
@@ -94,7 +101,7 @@ public record TableKey(
                 }
             }
         }
-        return new TableKey(keys, types, required, names, sampled);
+        return new TableKey(keys, types, required, names, sampled, whole);
     }
 
     /** The type of the values of a key attribute. */

@@ -157,20 +157,26 @@ final class StoredOperands {
     }
 
     /**
-     * Makes a time of each quoted timestamp whose text would compare wrongly with the sampled times beside it. A lookup in a key stays one
-     * of the text, because a tool names an item by it.
+     * Makes a time of each quoted timestamp beside a value that may be one. It stays text beside an attribute whose sample has no time in another
+     * spelling, so that the store can evaluate the condition. A lookup in a key stays one of the text, because a tool names an item by it.
      */
     List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
         List<Scalar> variable =
                 operands.stream().filter(each -> !each.isConstant()).toList();
-        Scalar subject = variable.size() == 1 && readsItems(variable.get(0)) ? variable.get(0) : null;
-        SqlTable table = subject == null ? null : documentTable(subject);
-        String attribute = table == null ? null : types.attribute(subject);
         Binding binding = expressions.binding();
-        if (attribute == null
-                || !binding.options().dialect().isSql()
-                || (!asksOrder && table.isIndexed(attribute))
-                || (types.of(subject) != SqlType.ANY && types.of(subject) != SqlType.STRING)) {
+        if (variable.size() != 1
+                || !readsItems(variable.get(0))
+                || !binding.options().dialect().isSql()) {
+            return operands;
+        }
+        Scalar subject = variable.get(0);
+        String attribute = types.attribute(subject);
+        SqlTable table = attribute == null ? null : documentTable(subject);
+        boolean isKey = table != null && table.isIndexed(attribute);
+        boolean isOpen = types.of(subject) == SqlType.ANY;
+        if (table == null
+                ? !(isOpen && mayVary(subject))
+                : (isKey && !asksOrder) || !(isOpen || types.of(subject) == SqlType.STRING)) {
             return operands;
         }
         List<Scalar> typed = new ArrayList<>(operands);
@@ -178,9 +184,12 @@ final class StoredOperands {
             Scalar literal = operands.get(place);
             if (written.get(place) instanceof Expression.StringLiteral
                     && binding.literals().answer(known -> formOf(known.value(literal)) != null)) {
-                SampledForms sample = binding.catalog().samples().forms(table);
-                if (binding.literals()
-                        .answer(known -> sample.comparesWrongly(attribute, formOf(known.value(literal)), asksOrder))) {
+                SampledForms sample =
+                        table == null ? null : binding.catalog().samples().forms(table);
+                if (sample == null
+                        || binding.literals()
+                                .answer(known ->
+                                        sample.comparesWrongly(attribute, formOf(known.value(literal)), isKey))) {
                     typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
                 }
             }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,11 +34,18 @@ public final class SampledForms {
 
     private static final Pattern PADDED = Pattern.compile("\\.\\d*0(?!\\d)");
 
+    /**
+     * The endings that no lookup tries: zeros that fill three, six or nine digits unless JavaScript or PynamoDB writes them, a fraction that is
+     * padded to another length than six or three, milliseconds before another sign of UTC than Z, PostgreSQL's and Ruby's signs of UTC, and an offset after the minutes.
+     */
+    private static final Pattern RARE = Pattern.compile(
+            "\\.0{3}$|\\.0{6}(Z|\\+00:00)?$|\\.\\d{6,}0(?!\\d)|\\.\\d{3}\\+00|:\\d\\d\\+0000$|\\+00$| UTC$|^.{16}[-+]\\d| [-+]\\d+$");
+
     /** Each attribute with the forms in which one of its fractions of a second ends in a zero. */
     private final Set<Map.Entry<String, AttributeValue>> padded = new HashSet<>();
 
     private final Map<String, AttributeValue> examples = new TreeMap<>();
-    private final Map<String, List<StringValue>> spellings = new HashMap<>();
+    private final Map<String, Set<StringValue>> spellings = new HashMap<>();
     private final Set<String> withJson = new HashSet<>();
     private final Set<String> withOffsets = new HashSet<>();
 
@@ -59,17 +67,19 @@ public final class SampledForms {
                     && ForeignTimes.hasOffset(time.value())) {
                 withOffsets.add(name);
             }
+            if (value instanceof StringValue time
+                    && form instanceof StringValue example
+                    && !ExampleForm.isJson(example)) {
+                StringValue spelling = TimeKeys.hasSeconds(time.value()) ? example : TimeForm.withoutSeconds(example);
+                spellings.computeIfAbsent(name, none -> new LinkedHashSet<>()).add(spelling);
+                if (!withOffsets.contains(name) && RARE.matcher(time.value()).find()) {
+                    withOffsets.add(name);
+                }
+            }
         }));
         forms.forEach((name, seen) -> {
             if (seen.stream().anyMatch(ExampleForm::isJson)) {
                 withJson.add(name);
-            }
-            List<StringValue> times = seen.stream()
-                    .filter(form -> form instanceof StringValue && !ExampleForm.isJson(form))
-                    .map(StringValue.class::cast)
-                    .toList();
-            if (times.size() >= AGREEMENT * values.get(name)) {
-                spellings.put(name, times.stream().distinct().toList());
             }
             seen.stream()
                     .collect(Collectors.groupingBy(
@@ -105,9 +115,9 @@ public final class SampledForms {
         return examples.get(attribute) instanceof StringValue time ? ofKey(attribute, time) : examples.get(attribute);
     }
 
-    /** Such an example for each spelling of a key. There are none unless the sample shows several. */
+    /** Such an example for each spelling of a key. There are none if all values have the one that a new row gets. */
     public List<StringValue> spellingsOfKey(String attribute) {
-        List<StringValue> forms = spellings.getOrDefault(attribute, List.of());
+        Set<StringValue> forms = spellings.getOrDefault(attribute, Set.of());
         long count = forms.stream()
                 .map(form -> isPadded(attribute, form)
                         ? form.value()
@@ -115,6 +125,8 @@ public final class SampledForms {
                 .distinct()
                 .count();
         return count < 2
+                        && examples.containsKey(attribute)
+                        && forms.stream().allMatch(form -> TimeKeys.hasSeconds(form.value()))
                 ? List.of()
                 : forms.stream().map(form -> ofKey(attribute, form)).toList();
     }
@@ -128,18 +140,18 @@ public final class SampledForms {
     }
 
     /**
-     * Whether an attribute holds timestamps as text, with which the text of a time would compare wrongly.
+     * Whether an attribute has timestamps as text with which the text of a time would compare wrongly.
      *
      * @param form the example of that time
-     * @param asksOrder whether the comparison asks which is less
+     * @param isPrefix whether a local time may stand for the beginning of an instant, as in the range of a key
      */
-    public boolean comparesWrongly(String attribute, @Nullable AttributeValue form, boolean asksOrder) {
+    public boolean comparesWrongly(String attribute, @Nullable AttributeValue form, boolean isPrefix) {
         return form instanceof StringValue time
-                && spellings.getOrDefault(attribute, List.of()).stream()
-                        .anyMatch(stored -> asksOrder ? !TimeForm.sortAlike(stored, time) : !stored.equals(time));
+                && spellings.getOrDefault(attribute, Set.of()).stream()
+                        .anyMatch(stored -> isPrefix ? !TimeForm.sortAlike(stored, time) : !stored.equals(time));
     }
 
-    /** The attributes of which a value is a timestamp with another offset than that of UTC. */
+    /** The attributes of which a value is a timestamp that a lookup would miss, mostly for its offset. */
     public Set<String> withOffsets() {
         return Collections.unmodifiableSet(withOffsets);
     }

@@ -44,7 +44,7 @@ public final class TimeForm {
 
     /** The groups are the separator, the fraction, the offset and the region. */
     private static final Pattern INSTANT = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:?\\d\\d)(?:\\[(.+)])?");
+            "\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?(Z| UTC| ?[-+]\\d\\d(?::?\\d\\d)?)(?:\\[(.+)])?");
 
     private static final Pattern LOCAL =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?");
@@ -211,10 +211,18 @@ public final class TimeForm {
     public static List<AttributeValue> inOtherForms(StringValue time, List<StringValue> examples, Arguments arguments) {
         return examples.stream()
                 .filter(any -> isTime(time))
-                .map(example -> likeExample(time, example, false, "", arguments))
+                .map(example -> {
+                    AttributeValue other = likeExample(time, example, false, "", arguments);
+                    return TimeKeys.hasSeconds(example.value()) ? other : withoutSeconds((StringValue) other);
+                })
                 .filter(other -> !other.equals(time))
                 .distinct()
                 .toList();
+    }
+
+    /** A timestamp as Java writes it if its seconds are zero. */
+    public static StringValue withoutSeconds(StringValue time) {
+        return new StringValue(time.value().replaceFirst("(?<=^.{" + MINUTE + "}):00(?![.\\d])", ""));
     }
 
     /** Whether times in the forms of two examples sort as their texts do. Beside a local time, only the digits of an instant count. */
@@ -302,9 +310,9 @@ public final class TimeForm {
 
     private static ZoneId zone(Matcher form) {
         try {
-            return ZoneId.of(form.group(form.group(4) == null ? 3 : 4));
+            return ZoneId.of(form.group(form.group(4) == null ? 3 : 4).strip());
         } catch (DateTimeException unknownRegion) {
-            return ZoneOffset.of(form.group(3));
+            return ZoneOffset.of(form.group(3).strip());
         }
     }
 }

@@ -40,8 +40,8 @@ class SpeltTimesTest {
     }
 
     private static String item(int n, String at, String seen, String sent) {
-        return "INSERT INTO events VALUE {'id': 'a', 'n': %d, 'at': '%s', 'seen': '%s', 'sent': '%s'}"
-                .formatted(n, at, seen, sent);
+        return "INSERT INTO events VALUE {'id': 'a', 'n': %d, 'at': '%s', 'seen': '%s', 'meta': {'seen': '%<s'}, 'sent': '%s', 'left': '%s'}"
+                .formatted(n, at, seen, sent, n == 1 ? "" : seen + "+00");
     }
 
     @AfterEach
@@ -61,6 +61,10 @@ class SpeltTimesTest {
             at >= '2024-05-01T11:00:00Z'                                  | 2 3   | 1
             at > '2024-05-01T12:30:00+02:00'                              | 2 3   | 1
             sent < '2024-05-01T11:30:00Z'                                 | 1 3   | 2
+            meta.seen < '2024-05-02T00:00:00'                             | 1     | 2 3
+            COALESCE(seen, sent) < '2024-05-02T00:00:00'                  | 1     | 2 3
+            "left" < '2024-05-03T09:00:00Z'                               | 2     | 1 3
+            sent BETWEEN '2024-05-01T10:00:00' AND '2024-05-01T10:00:00'  | 3     | 1 2
             at >= '2024-05-01T11'                                         | 2 3   | 1
             at = '2024-05-01T12:00:00Z'                                   | 3     | 1 2
             CAST(seen AS VARCHAR) < '2024-05-02T00:00:00'                 | 1 2   | 3
@@ -96,6 +100,33 @@ class SpeltTimesTest {
         clients.run(statement);
 
         assertThat(clients.sql(ITEMS)).isEqualTo(items);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "T10:00:00Z",
+                "T10:00Z",
+                "T10:00",
+                " 10:00:00+00",
+                " 10:00:00 UTC",
+                " 10:00:00 +0000",
+                "T10:00:00.000000+00:00",
+                "T10:00:00.000+0000",
+                "T10:00:00+0000",
+                "T10:00:00.0000000Z",
+                "T10:00:00.000000",
+                " 10:00:00.000",
+                "T12:00+02:00[Europe/Berlin]"
+            })
+    void aKeyBesideLabelsIsFoundInItsSpelling(String time) {
+        clients.run(
+                "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)",
+                "INSERT INTO app (pk, sk, n) VALUES ('a', 'PROFILE', 0), ('a', '2024-05-01" + time + "', 1)",
+                "UPSERT INTO app (pk, sk, n) VALUES ('a', TIMESTAMPTZ '2024-05-01 10:00:00Z', 2)",
+                "UPDATE app SET n = n + 1 WHERE pk = 'a' AND sk = TIMESTAMPTZ '2024-05-01 10:00:00Z'");
+
+        assertThat(clients.sql("SELECT n FROM app WHERE pk = 'a' ORDER BY n")).isEqualTo("0 3");
     }
 
     @Test

@@ -56,7 +56,7 @@ export async function transfer(status, work, remark = "") {
  * @param {HTMLElement} status
  * @param {string} stem of the file's name
  * @param {import("./dom.js").Child[]} content of the dialog, below the format
- * @param {(format: string) => {table?: string, sql?: string, session?: string}} source with both table and query, the query gives whole items
+ * @param {() => {table?: string, sql?: string, session?: string}} source with both table and query, the query gives whole items
  */
 export async function exportRows(status, stem, content, source) {
   const format = choice("Format", [
@@ -65,10 +65,10 @@ export async function exportRows(status, stem, content, source) {
     ["dynamodb-json", "DynamoDB JSON"],
     ["parquet", "Parquet"],
   ]);
-  if (!(await dialog(`Export ${stem}`, [field("Format", format), ...content], ["Export", () => source(format.value)]))) {
+  if (!(await dialog(`Export ${stem}`, [field("Format", format), ...content], ["Export", () => null]))) {
     return;
   }
-  const { sql, ...place } = source(format.value);
+  const { sql, ...place } = source();
   const name = `${stem}.${format.value.replace("dynamodb-", "")}`;
   await transfer(
     status,

@@ -41,13 +41,10 @@ export async function resultOf(sql, cursor, options, progress) {
   }
 
   const save = () =>
-    exportRows(status, "result", [el("p", "faint", "The query runs again, and the file gets all its rows.")], (format) => {
-      const repeated = page.columns.find((name, i) => page.columns.indexOf(name) < i);
-      if (repeated && format !== "csv") {
-        throw new Error(`Two columns are called ${repeated}, and this format would keep only one. Rename one with AS, or export CSV.`);
-      }
-      return { sql, session: options.session };
-    });
+    exportRows(status, "result", [el("p", "faint", "The query runs again, and the file gets all its rows.")], () => ({
+      sql,
+      session: options.session,
+    }));
 
   function show() {
     const hasRows = page.columns.length > 0;
