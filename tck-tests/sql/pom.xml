@@ -144,6 +144,8 @@
           <systemPropertyVariables>
             <!-- Recorded plans must not change because a slow run learns the sizes of its tables half-way. -->
             <partita.refreshMillis>86400000</partita.refreshMillis>
+            <!-- Small tables are read as columns too. The tests in production have the usual threshold. -->
+            <partita.longPage>2</partita.longPage>
           </systemPropertyVariables>
         </configuration>
       </plugin>

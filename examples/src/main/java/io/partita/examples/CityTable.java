@@ -3,7 +3,7 @@ package io.partita.examples;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.Destination;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -53,7 +53,7 @@ final class CityTable {
             ImportOptions options = new ImportOptions(
                     "cities", ConflictRule.REPLACE, CONNECTIONS, ImportOptions.DEFAULT_BATCH_ITEMS, 0);
             try (SourceFile file = data();
-                    Records cities = new Records(file, Reading.DEFAULT, new Destination("cities", List.of()));
+                    Records cities = new Records(file, FileReading.DEFAULT, new Destination("cities", List.of()));
                     RecordSource records = new Chosen(cities.read(), countries)) {
                 ImportSummary summary = new Importer(options, List.of("country", "place"), false, progress)
                         .inParts(address, records, file);

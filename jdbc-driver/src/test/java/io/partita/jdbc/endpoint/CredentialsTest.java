@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
 import io.partita.engine.server.identity.KeyRecord;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,9 +43,7 @@ class CredentialsTest {
             "aws.disableEc2Metadata",
             "aws.ec2MetadataServiceEndpoint",
             "aws.defaultsMode",
-            "aws.endpointUrlSts",
-            "aws.endpointUrlSso",
-            "user.home");
+            "aws.endpointUrlSts");
 
     private static final String NOT_GRANTED =
             "<ErrorResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\"><Error><Type>Sender</Type>"
@@ -294,28 +293,54 @@ class CredentialsTest {
             exchange.close();
         });
         portal.start();
-        System.setProperty(
-                "aws.endpointUrlSso", "http://127.0.0.1:" + portal.getAddress().getPort());
-        System.setProperty("user.home", directory.toString());
-        try {
-            logIn("valid", "2001-01-01T00:00:00Z");
-            assertThat(refused(properties("profile", "work")).message()).contains("aws sso login --profile work");
-            logIn("revoked", "2100-01-01T00:00:00Z");
-            Refusal revoked = refused(properties("profile", "work"));
-            assertThat(revoked.state()).isEqualTo("28000");
-            assertThat(revoked.message())
-                    .contains("aws sso login --profile work")
-                    .doesNotContain("revoked");
-            logIn("valid", "2100-01-01T00:00:00Z");
-            works(properties("profile", "work"));
+        ProcessBuilder command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Daws.configFile=" + System.getProperty("aws.configFile"),
+                        "-Daws.disableEc2Metadata=true",
+                        "-Daws.endpointUrlSso=http://127.0.0.1:"
+                                + portal.getAddress().getPort(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LoggingIn.class.getName(),
+                        url())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        command.environment().put("HOME", directory.toString());
+        try (BufferedReader outcomes = command.start().inputReader(StandardCharsets.UTF_8)) {
+            assertThat(outcomes.lines())
+                    .satisfiesExactly(
+                            expired -> assertThat(expired).contains("28000", "aws sso login --profile work"),
+                            revoked -> assertThat(revoked)
+                                    .contains("28000", "aws sso login --profile work")
+                                    .doesNotContain("revoked"),
+                            renewed -> assertThat(renewed).isEqualTo("works"));
         } finally {
             portal.stop(0);
         }
     }
 
+    /** Connects after each of three logins. It is a process of its own, because the SDK finds logins by the variable HOME. */
+    static final class LoggingIn {
+
+        private LoggingIn() {}
+
+        public static void main(String[] arguments) throws Exception {
+            for (String login : List.of("valid 2001", "revoked 2100", "valid 2100")) {
+                logIn(
+                        login.substring(0, login.indexOf(' ')),
+                        login.substring(login.indexOf(' ') + 1) + "-01-01T00:00:00Z");
+                try (Connection connection = DriverManager.getConnection(arguments[0], properties("profile", "work"))) {
+                    connection.getMetaData().getTables(null, null, "%", null).close();
+                    System.out.println("works");
+                } catch (SQLException refusal) {
+                    System.out.println(refusal.getSQLState() + " " + refusal.getMessage());
+                }
+            }
+        }
+    }
+
     /** Writes the file that the AWS command line leaves after a login to the session "company". */
     private static void logIn(String token, String end) throws Exception {
-        Path cache = Files.createDirectories(directory.resolve(".aws/sso/cache"));
+        Path cache = Files.createDirectories(Path.of(System.getenv("HOME"), ".aws/sso/cache"));
         String name = HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-1").digest("company".getBytes(StandardCharsets.UTF_8)));
         Files.writeString(

@@ -9,7 +9,7 @@ import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.DecimalStyle;
 import io.partita.shell.source.FileForm;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.transfer.ConflictRule;
 import io.partita.shell.transfer.FileExport;
@@ -63,14 +63,14 @@ record AddressedDatabase(DatabaseAddress address, String dialect, boolean nestsC
         }
     }
 
-    private static Reading reading(UploadedFile file) {
+    private static FileReading reading(UploadedFile file) {
         DecimalStyle decimals = switch (file.decimal()) {
             case "" -> null;
             case "." -> DecimalStyle.POINT;
             case "," -> DecimalStyle.COMMA;
             default -> throw new IllegalArgumentException("the decimal sign is a point or a comma");
         };
-        return new Reading(
+        return new FileReading(
                 null,
                 file.encoding().isEmpty() ? null : EncodedText.named(file.encoding()),
                 file.sheet().isEmpty() ? null : file.sheet(),

@@ -5,7 +5,7 @@ import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.DecimalStyle;
 import io.partita.shell.source.FileForm;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ final class CsvFlags {
      * @param arguments tell whether the separator was named, or has only its default
      * @throws IllegalArgumentException if the options make no sense
      */
-    Reading reading(ParseResult arguments) {
+    FileReading reading(ParseResult arguments) {
         Map<String, ColumnType> known = new HashMap<>();
         ColumnType otherwise = ColumnType.AUTO;
         for (String type : types) {
@@ -106,7 +106,7 @@ final class CsvFlags {
                 .forEach(column -> known.put(name(column), type(column)));
         List<String> names = columns.stream().map(CsvFlags::name).toList();
         char sign = arguments.hasMatchedOption("--separator") ? separatorSign() : CsvOptions.ANY_SEPARATOR;
-        return new Reading(
+        return new FileReading(
                 format,
                 encoding,
                 sheet,

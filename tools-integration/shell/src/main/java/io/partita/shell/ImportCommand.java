@@ -2,7 +2,7 @@ package io.partita.shell;
 
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.SourceFile;
 import io.partita.shell.transfer.ConflictRule;
 import io.partita.shell.transfer.FileImport;
@@ -135,7 +135,8 @@ final class ImportCommand implements Callable<Integer> {
         file = arguments.get(arguments.size() - 1);
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
-        Reading reading = usable(() -> csv.reading(specification.commandLine().getParseResult()));
+        FileReading reading =
+                usable(() -> csv.reading(specification.commandLine().getParseResult()));
         DatabaseAddress address = database.address(url).shared("import");
         try (Connection connection = database.open(address);
                 SourceFile source = SourceFile.open(file, System.in);
@@ -146,7 +147,7 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private FileImport judge(Connection connection, SourceFile source, Reading reading, @Nullable NewTable newTable)
+    private FileImport judge(Connection connection, SourceFile source, FileReading reading, @Nullable NewTable newTable)
             throws SQLException, IOException {
         Progress progress = Progress.onErrors("checking the file");
         FileImport judged = new FileImport(connection, source, reading, table, newTable, progress);

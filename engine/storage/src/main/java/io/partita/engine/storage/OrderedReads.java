@@ -1,5 +1,7 @@
 package io.partita.engine.storage;
 
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,11 @@ public interface OrderedReads {
     /** As an ascending {@link #range}, for a range that may be read again soon. A store may answer from memory. */
     default OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
         return range(from, to, false);
+    }
+
+    /** The first items of a range within one keyspace, as columns. The state must not change, and may answer from memory. */
+    default ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+        return ChunkRows.read(this, from, to, shape);
     }
 
     /**

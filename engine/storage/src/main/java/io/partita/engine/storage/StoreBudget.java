@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     such buffers at most
  * @param rowCacheBytes on the heap, for rows that are read often; 0 for none
  * @param rangeCacheBytes on the heap, for long ranges that are read again, and a quarter as much again for short ones; 0 for none
+ * @param columnCacheBytes on the heap, for the columns that reports read; 0 for none
  * @param sharedIn null for caches of its own. Stores with equal budgets that name a directory share their caches by need
  */
 public record StoreBudget(
@@ -19,42 +20,42 @@ public record StoreBudget(
         long writeBufferBytes,
         long rowCacheBytes,
         long rangeCacheBytes,
+        long columnCacheBytes,
         @Nullable Path sharedIn) {
     private static final long MEGABYTE = 1 << 20;
-    private static final long HEAP_OF_STATEMENTS = 2_048 * MEGABYTE;
 
-    /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows, and of ranges a sixteenth of the heap, up to 256 MB. */
+    /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows, of ranges a sixteenth of the heap, up to 256 MB, and of columns an eighth. */
     public static final StoreBudget DEFAULT = new StoreBudget(
             64 * MEGABYTE,
             32 * MEGABYTE,
             32 * MEGABYTE,
-            Math.min(256 * MEGABYTE, Runtime.getRuntime().maxMemory() / 16));
+            Math.min(256 * MEGABYTE, Runtime.getRuntime().maxMemory() / 16),
+            Runtime.getRuntime().maxMemory() / 8,
+            null);
 
-    /** A budget with as much for ranges as for rows. */
+    /** A budget with as much for ranges and for columns as for rows. */
     public StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes) {
         this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rowCacheBytes);
     }
 
     public StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes) {
-        this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rangeCacheBytes, null);
+        this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rangeCacheBytes, rangeCacheBytes, null);
     }
 
     public StoreBudget {
-        if (blockCacheBytes < 0 || writeBufferBytes < 64 << 10 || rowCacheBytes < 0 || rangeCacheBytes < 0) {
+        if (blockCacheBytes < 0
+                || writeBufferBytes < 64 << 10
+                || rowCacheBytes < 0
+                || rangeCacheBytes < 0
+                || columnCacheBytes < 0) {
             throw new IllegalArgumentException("caches have 0 bytes or more and a write buffer has 64 KB or more, not "
-                    + blockCacheBytes + ", " + rowCacheBytes + ", " + rangeCacheBytes + " and " + writeBufferBytes);
+                    + blockCacheBytes + ", " + rowCacheBytes + ", " + rangeCacheBytes + ", " + columnCacheBytes
+                    + " and " + writeBufferBytes);
         }
     }
 
-    /** This budget for a process that has no other use for its heap. Ranges may then take two fifths of the heap beyond 2 GB. */
-    public StoreBudget owningHeap(long heapBytes) {
-        long spare = Math.max(0, heapBytes - HEAP_OF_STATEMENTS) / 5 * 2;
-        return new StoreBudget(
-                blockCacheBytes, writeBufferBytes, rowCacheBytes, Math.max(rangeCacheBytes, spare), sharedIn);
-    }
-
     /**
-     * Divides one size among the caches. Rows and ranges get three quarters of it, up to half of the heap, and blocks get the rest.
+     * Divides one size among the caches. Rows, ranges and columns get three quarters of it, up to half of the heap, and blocks get the rest.
      *
      * @param bytes 0 leaves the caches as they are
      */
@@ -62,6 +63,6 @@ public record StoreBudget(
         long onHeap = Math.min(bytes / 4 * 3, Runtime.getRuntime().maxMemory() / 2);
         return bytes == 0
                 ? this
-                : new StoreBudget(bytes - onHeap, writeBufferBytes, onHeap / 4, onHeap / 5 * 3, sharedIn);
+                : new StoreBudget(bytes - onHeap, writeBufferBytes, onHeap / 4, onHeap / 5, onHeap / 2, sharedIn);
     }
 }

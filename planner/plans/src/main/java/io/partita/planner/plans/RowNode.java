@@ -158,6 +158,7 @@ public sealed interface RowNode {
      * @param rightWidth columns of the right tuples
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
      * @param share how many tuples are expected for each left one
+     * @param narrowsRight whether the left rows are so few that they are read first, and the scan of the right ones keeps only their partners
      */
     record HashJoin(
             JoinKind kind,
@@ -167,7 +168,8 @@ public sealed interface RowNode {
             int rightWidth,
             List<JoinKey> keys,
             @Nullable Scalar condition,
-            double share)
+            double share,
+            boolean narrowsRight)
             implements RowNode {
         public HashJoin(
                 JoinKind kind,
@@ -177,7 +179,7 @@ public sealed interface RowNode {
                 int rightWidth,
                 List<JoinKey> keys,
                 @Nullable Scalar condition) {
-            this(kind, left, right, leftWidth, rightWidth, keys, condition, 1);
+            this(kind, left, right, leftWidth, rightWidth, keys, condition, 1, false);
         }
 
         public HashJoin {

@@ -97,11 +97,7 @@ record CatalogJoin(RowNode.HashJoin join, boolean narrowsLeft, RowNode.Catalog v
             Supplier<Cursor<Row>> given = () -> other;
             Supplier<Cursor<Row>> narrowed = () -> sides.open(narrowsLeft ? join.left() : join.right(), keys);
             return new Joined(
-                    HashJoin.open(
-                            join,
-                            partners -> (narrowsLeft ? narrowed : given).get(),
-                            narrowsLeft ? given : narrowed,
-                            context),
+                    HashJoin.open(join, narrowsLeft ? narrowed : given, narrowsLeft ? given : narrowed, context),
                     other);
         } catch (RuntimeException failure) {
             other.close();

@@ -1,20 +1,24 @@
 package io.partita.planner.queries;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.plans.AggregateCall;
 import io.partita.planner.plans.JoinKind;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.plans.RowNode.SetKind;
+import io.partita.planner.plans.TableAccess;
 import io.partita.planner.plans.WindowCall;
+import io.partita.planner.plans.path.AccessPath;
 import io.partita.planner.queries.access.Cursor;
 import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.queries.operator.grouping.DistinctKeys;
 import io.partita.planner.queries.operator.grouping.Grouping;
+import io.partita.planner.queries.operator.grouping.MergedGroups;
 import io.partita.planner.queries.operator.grouping.PartialGroups;
 import io.partita.planner.queries.operator.grouping.RowCount;
 import io.partita.planner.queries.operator.joins.HashJoin;
 import io.partita.planner.queries.operator.joins.LookupJoin;
-import io.partita.planner.queries.operator.joins.PartnerKeys;
 import io.partita.planner.queries.operator.sets.DistinctTuples;
 import io.partita.planner.queries.operator.sets.MergedTuples;
 import io.partita.planner.queries.operator.sets.SetOperations;
@@ -36,10 +40,11 @@ import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.queries.read.context.StepRows;
 import io.partita.planner.queries.reduction.EarlyGroups;
 import io.partita.planner.queries.reduction.PagePlan;
-import io.partita.planner.queries.reduction.ReducedRead;
+import io.partita.planner.queries.reduction.ReducedReads;
 import io.partita.planner.queries.spill.RowSorter;
 import io.partita.planner.queries.spill.SortedRuns;
 import io.partita.planner.queries.stream.ChangeTuples;
+import io.partita.planner.values.aggregate.AggregateFunction;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.ItemRow;
@@ -53,7 +58,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +70,7 @@ final class OperatorOpener {
     private final ReadContext context;
     private final @Nullable StepRows steps;
     private final SqlCatalog catalog;
+    private final ReducedReads reduced;
     private final @Nullable ExecutedSubqueries subqueries;
 
     /** The keys that the joins above need of views of the catalog. */
@@ -85,19 +90,13 @@ final class OperatorOpener {
         this.catalog = catalog;
         this.context = context;
         this.steps = steps;
+        this.reduced = new ReducedReads(context, steps, this::open, join -> CatalogJoin.of(join) != null);
         this.subqueries = subqueries;
     }
 
     Cursor<Row> open(RowNode node, Demand demand) {
-        return open(node, demand, () -> null);
-    }
-
-    private Cursor<Row> open(RowNode node, Demand demand, Supplier<@Nullable PartnerKeys> partners) {
-        ReducedRead read = demand.isAll() ? ReducedRead.of(node, new PagePlan.AllRows(), context) : null;
-        if (read != null && (demand.waitsForEnd() || read.isSelective())) {
-            return read.among(partners.get()).open(demand, steps);
-        }
-        return counted(node, items(node, demand));
+        Cursor<Row> rows = reduced.open(node, new PagePlan.AllRows(), demand);
+        return rows == null ? reduced.otherwise(() -> counted(node, items(node, demand))) : rows;
     }
 
     private Cursor<Row> counted(RowNode node, Cursor<Row> rows) {
@@ -106,14 +105,40 @@ final class OperatorOpener {
 
     /** The rows of a node. Those may be left out that a summary of their page would drop. */
     private Cursor<Row> summarized(RowNode node, PagePlan.Summary summary, Demand demand) {
-        ReducedRead read = demand.isAll() ? ReducedRead.of(node, summary, context) : null;
-        return read == null ? open(node, demand) : read.open(demand, steps);
+        Cursor<Row> rows = reduced.open(node, summary, demand);
+        return rows == null ? open(node, demand) : rows;
+    }
+
+    /** A scan whose conditions the store cannot evaluate is counted by a reducer, where the store runs one. */
+    long count(TableAccess access, Demand demand) {
+        boolean isReport = access.path() instanceof AccessPath.SegmentedScan
+                && access.remainder() != null
+                && context.store().capabilities().reductions()
+                && context.options().pushesDown();
+        AggregateCall call = new AggregateCall(AggregateFunction.COUNT, List.of(), false, null, List.of());
+        try (Cursor<Row> counts = isReport
+                ? reduced.open(
+                        new RowNode.Access(access),
+                        new PagePlan.GroupStates(List.of(), List.of(call)),
+                        demand.ofAllItems())
+                : null) {
+            if (counts == null) {
+                return TableReader.count(access, context, demand);
+            }
+            long count = 0;
+            for (Row row = counts.next(); row != null; row = counts.next()) {
+                count += ((NumberValue) Objects.requireNonNull(((Tuple) row).value(0)))
+                        .value()
+                        .longValueExact();
+            }
+            return count;
+        }
     }
 
     private Cursor<Row> grouped(RowNode.Aggregate node, Demand all) {
         if (node.input() instanceof RowNode.Access access && RowCount.isAll(node)) {
             AttributeValue[] counts = new AttributeValue[node.calls().size()];
-            Arrays.fill(counts, AttributeValue.of(TableReader.count(access.access(), context, all)));
+            Arrays.fill(counts, AttributeValue.of(count(access.access(), all)));
             return new ListedTuples(List.of(new Tuple(counts)));
         }
         Set<String> keys = DistinctKeys.of(node);
@@ -135,30 +160,20 @@ final class OperatorOpener {
     /** The groups from partial aggregates of pages, or null if the input has none. */
     private @Nullable Cursor<Row> merged(RowNode.Aggregate node, Demand all) {
         EarlyGroups early = EarlyGroups.of(node);
-        if (early == null) {
-            ReducedRead read =
-                    ReducedRead.of(node.input(), new PagePlan.GroupStates(node.keys(), node.calls()), context);
-            List<Scalar> keys = IntStream.range(0, node.keys().size())
-                    .<Scalar>mapToObj(Scalar.Column::new)
-                    .toList();
-            return read == null ? null : Grouping.merge(node, keys, keys.size(), () -> read.open(all, steps), context);
+        // A large left side is joined where it is read, if it can be.
+        if (early == null
+                || (early.isLeft() && reduced.takesJoins())
+                || !reduced.suitsAlone(early.large(), early.states(), all)) {
+            Cursor<Row> states = reduced.open(
+                    node.input(), new PagePlan.GroupStates(node.keys(), node.calls(), reduced.takesJoins()), all);
+            return states == null ? null : MergedGroups.open(node, states, context);
         }
-        ReducedRead large = ReducedRead.of(early.large(), early.states(), context);
-        return large == null
-                ? null
-                : Grouping.merge(
-                        node,
-                        early.keys(),
-                        early.firstState(),
-                        () -> counted(node.input(), joined(early, () -> large.open(all, steps), all)),
-                        context);
-    }
-
-    private Cursor<Row> joined(EarlyGroups early, Supplier<Cursor<Row>> states, Demand all) {
         RowNode.HashJoin join = early.join();
-        return early.isLeft()
-                ? HashJoin.open(join, partners -> states.get(), () -> open(join.right(), all), context)
-                : HashJoin.open(join, partners -> open(join.left(), all, partners), states, context);
+        Supplier<Cursor<Row>> large = () -> reduced.openAlone(early.large(), early.states(), all);
+        Supplier<Cursor<Row>> joined = early.isLeft()
+                ? () -> HashJoin.open(join, large, () -> open(join.right(), all), context)
+                : () -> HashJoin.open(join, () -> open(join.left(), all), large, context);
+        return Grouping.merge(node, early.keys(), early.firstState(), counted(node.input(), joined.get()), context);
     }
 
     private Cursor<Row> items(RowNode node, Demand demand) {
@@ -208,7 +223,7 @@ final class OperatorOpener {
                     Objects.requireNonNull(subqueries).commonRows(),
                     context.execution());
         } else if (node instanceof RowNode.Count count) {
-            long items = TableReader.count(count.access(), context, demand);
+            long items = count(count.access(), demand);
             return new ListedTuples(List.of(new Tuple(AttributeValue.of(items))));
         }
         return combined(node, demand);
@@ -221,12 +236,7 @@ final class OperatorOpener {
                 return ofCatalog.open(
                         (side, keys) -> knowing(ofCatalog.view(), keys).open(side, demand.ofAllItems()), context);
             }
-            Demand left = ofLeft(join.kind(), demand);
-            return HashJoin.open(
-                    join,
-                    partners -> open(join.left(), left, partners),
-                    () -> open(join.right(), demand.ofAllItems()),
-                    context);
+            return reduced.join(join, ofLeft(join.kind(), demand), demand);
         } else if (node instanceof RowNode.LookupJoin join) {
             Demand left = ofLeft(join.kind(), join.keepsOrder() ? demand.ofAboutAsManyItems() : demand);
             return new LookupJoin(join, open(join.left(), left), batch -> found(join, batch), context, demand).opened();

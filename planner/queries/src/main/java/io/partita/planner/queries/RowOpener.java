@@ -7,7 +7,6 @@ import io.partita.planner.plans.Plan;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.queries.access.Cursor;
 import io.partita.planner.queries.operator.subqueries.ExecutedSubqueries;
-import io.partita.planner.queries.read.TableReader;
 import io.partita.planner.queries.read.context.Demand;
 import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.queries.read.context.StepRows;
@@ -59,7 +58,7 @@ public final class RowOpener {
                     ? new ListedRows(columns, List.of())
                     : new LimitedRows(rows(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
         } else if (node instanceof RowNode.Count count) {
-            long found = TableReader.count(count.access(), context, demand);
+            long found = items.count(count.access(), demand);
             return new ListedRows(columns, List.of(List.of(AttributeValue.of(found))));
         } else if (node instanceof RowNode.WithSubqueries with) {
             return withSubqueries(with, demand);

@@ -16,6 +16,7 @@ enum BenchmarkSection {
     APPLICATION,
     SYSBENCH,
     ANALYTICS,
+    DASHBOARD,
     BULK,
     TENFOLD,
     REPLICATED,
@@ -52,6 +53,7 @@ enum BenchmarkSection {
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
             case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
             case ANALYTICS -> new FirstReports(report, directory).run();
+            case DASHBOARD -> new DashboardReports(report, directory).run();
             case BULK -> new BulkStatements(settings, report, directory).run();
             case TENFOLD -> new BulkGrowth(settings, report, directory).run();
             case REPLICATED -> new ReplicatedSql(settings, report, directory).run();

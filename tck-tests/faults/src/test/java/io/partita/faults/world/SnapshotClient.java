@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -66,6 +67,9 @@ final class SnapshotClient {
                     : ask(store -> store.openSnapshot(new SnapshotRequest(Map.of(Schema.TABLE, indexes), AGE)));
             Reading reading = new Reading(snapshot, null);
             reading.read(way);
+            if (way == 1) {
+                reading.checkColumns();
+            }
             then.accept(reading.lists, new RangeReads(snapshot, reading.queries, reading.scans));
         } catch (StoreException failure) {
             checkIsOfAFault(failure);
@@ -129,6 +133,7 @@ final class SnapshotClient {
         private final Snapshot snapshot;
         private final @Nullable ItemStore node;
         private final Map<String, List<Integer>> lists = new TreeMap<>();
+        private final List<Item> seen = new ArrayList<>();
         private final List<QueryRequest> queries = new ArrayList<>();
         private final List<ScanRequest> scans = new ArrayList<>();
 
@@ -176,6 +181,23 @@ final class SnapshotClient {
                             options -> scan(new ScanRequest(Schema.TABLE, null, segment, segments, options))));
         }
 
+        /** A scan that counts evaluates its filter on cached columns. They have exactly the lists that the rows have. */
+        void checkColumns() {
+            Condition isSeen = new Condition.Or(seen.stream()
+                    .map(item ->
+                            Condition.equal(ListItems.ELEMENTS, Objects.requireNonNull(ListItems.ELEMENTS.in(item))))
+                    .toList());
+            ScanRequest count = new ScanRequest(
+                    Schema.TABLE,
+                    null,
+                    0,
+                    1,
+                    ReadOptions.DEFAULT.withFilter(isSeen).counting().in(snapshot));
+            if (!seen.isEmpty() && ask(store -> store.scan(count)).count() != seen.size()) {
+                throw new AssertionError("The columns of a snapshot lack some of its lists " + lists);
+            }
+        }
+
         private Page scan(ScanRequest scan) {
             scans.add(scan);
             return ask(store -> store.scan(scan));
@@ -198,6 +220,7 @@ final class SnapshotClient {
         }
 
         private void take(List<Item> found) {
+            seen.addAll(found);
             found.forEach(item -> lists.put(Schema.keyOf(item).partition(), items.elements(item)));
         }
     }

@@ -54,7 +54,7 @@ public final class ServerCommand extends EngineCommand {
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
                         : new StoreLocation.Directory(place.data, null, false, cacheBytes()),
-                EmbeddedOptions.DEFAULT.owningHeap().withArchive(archive).withCapacity(capacity));
+                EmbeddedOptions.DEFAULT.withArchive(archive).withCapacity(capacity));
         isFull = store.engine().host()::isFull;
         return store;
     }

@@ -1,6 +1,5 @@
 package io.partita.shell.source;
 
-import io.partita.planner.values.expression.StoredTimeText;
 import io.partita.shell.json.JsonValues;
 import io.partita.shell.print.Cell;
 import java.math.BigDecimal;
@@ -15,8 +14,11 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -46,6 +48,13 @@ import org.jspecify.annotations.Nullable;
 final class ParquetValues {
     /** The Julian day of 1970-01-01, from which the timestamps of 96 bits count. */
     private static final long JULIAN_EPOCH = 2_440_588;
+
+    /** The spelling in which SQL writes an instant. */
+    private static final DateTimeFormatter INSTANT = new DateTimeFormatterBuilder()
+            .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 3, 9, true)
+            .appendLiteral('Z')
+            .toFormatter(Locale.ROOT);
 
     private ParquetValues() {}
 
@@ -158,8 +167,8 @@ final class ParquetValues {
             OffsetDateTime moment =
                     Instant.EPOCH.plus(value, unit(timestamp.getUnit())).atOffset(ZoneOffset.UTC);
             return timestamp.isAdjustedToUTC()
-                    ? StoredTimeText.of(moment)
-                    : StoredTimeText.of(moment.toLocalDateTime());
+                    ? moment.format(INSTANT)
+                    : moment.format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
         }
         return BigDecimal.valueOf(value);
     }
@@ -177,7 +186,7 @@ final class ParquetValues {
 
     private static String olderTimestamp(ByteBuffer bytes) {
         long nanos = bytes.getLong();
-        return StoredTimeText.of(LocalDate.ofEpochDay(bytes.getInt() - JULIAN_EPOCH)
+        return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(LocalDate.ofEpochDay(bytes.getInt() - JULIAN_EPOCH)
                 .atStartOfDay()
                 .plusNanos(nanos));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The records of a file of any form, which can be read several times. The first megabyte shows the form. */
 public final class Records implements Closeable {
     private final SourceFile file;
-    private final Reading reading;
+    private final FileReading reading;
     private final Destination destination;
     private final FileForm form;
     private final @Nullable Workbook workbook;
@@ -23,7 +23,7 @@ public final class Records implements Closeable {
      *
      * @throws IOException if the file cannot be read as a whole; the message says why, and what would help
      */
-    public Records(SourceFile file, Reading reading, Destination destination) throws IOException {
+    public Records(SourceFile file, FileReading reading, Destination destination) throws IOException {
         this.file = file;
         this.reading = reading;
         this.destination = destination;

@@ -8,7 +8,7 @@ import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvFile;
 import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -16,6 +16,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class FileImport implements Closeable {
     public FileImport(
             Connection connection,
             SourceFile file,
-            Reading reading,
+            FileReading reading,
             String table,
             @Nullable NewTable wanted,
             Progress progress)
@@ -75,8 +76,8 @@ public final class FileImport implements Closeable {
         try {
             check(reading, demands);
             this.survey = new FileSurvey(records, file, List.of());
-            refuseFractions(found == null ? wanted.wholeColumns() : found.whole());
-        } catch (IOException | RuntimeException failure) {
+            refuseFractions(found == null ? wanted.wholeColumns() : found.whole(), found == null ? null : table);
+        } catch (IOException | SQLException | RuntimeException failure) {
             records.close();
             throw failure;
         }
@@ -89,7 +90,7 @@ public final class FileImport implements Closeable {
         }
     }
 
-    private void check(Reading reading, TableKey table) throws IOException {
+    private void check(FileReading reading, TableKey table) throws IOException {
         CsvFile csv = records.csv();
         if (csv != null) {
             csv.requireColumns(table.required());
@@ -100,10 +101,28 @@ public final class FileImport implements Closeable {
         }
     }
 
+    /** A document table stores the items of JSON as they are. */
+    private boolean keepsItems(String table) throws SQLException {
+        if (records.form() != FileForm.JSONL && records.form() != FileForm.DYNAMODB_JSON) {
+            return false;
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet definition =
+                        statement.executeQuery("SHOW CREATE TABLE " + statement.enquoteIdentifier(table, true))) {
+            boolean isDocumentTable = false;
+            while (definition.next()) {
+                isDocumentTable |= definition.getString(1).contains("PARTITION KEY");
+            }
+            return isDocumentTable;
+        }
+    }
+
     /** An INSERT would round them. */
-    private void refuseFractions(Set<String> wholeColumns) throws IOException {
+    private void refuseFractions(Set<String> wholeColumns, @Nullable String existing) throws IOException, SQLException {
         for (ColumnProfile column : survey.columns()) {
-            if (column.scale() > 0 && wholeColumns.stream().anyMatch(column.name()::equalsIgnoreCase)) {
+            if (column.scale() > 0
+                    && wholeColumns.stream().anyMatch(column.name()::equalsIgnoreCase)
+                    && !(existing != null && keepsItems(existing))) {
                 throw new IOException(
                         "column " + column.name()
                                 + " takes whole numbers, but the file has fractions; give it the type NUMERIC, or name the decimal sign with --decimal");
@@ -111,7 +130,7 @@ public final class FileImport implements Closeable {
         }
     }
 
-    private NewTable completed(NewTable wanted, Reading reading) {
+    private NewTable completed(NewTable wanted, FileReading reading) {
         NewTable keyed = wanted.keys().isEmpty()
                         && wanted.primaryKey().isEmpty()
                         && wanted.types().isEmpty()

@@ -4,8 +4,8 @@ import io.partita.shell.progress.Progress;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.ParquetCodecs;
-import io.partita.shell.source.Reading;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -43,7 +43,7 @@ final class ParquetFile {
             throws IOException {
         try (Records records = new Records(
                         rows,
-                        new Reading(FileForm.JSONL, null, null, CsvOptions.DEFAULT),
+                        new FileReading(FileForm.JSONL, null, null, CsvOptions.DEFAULT),
                         new Destination("", List.of()));
                 SourceFile file = SourceFile.copyOf("rows.parquet", empty -> {})) {
             FileSurvey survey = new FileSurvey(records, rows, List.copyOf(declared.keySet()));

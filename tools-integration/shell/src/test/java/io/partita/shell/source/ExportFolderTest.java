@@ -108,7 +108,7 @@ class ExportFolderTest {
 
     private static List<SourceRecord> all(SourceFile source) throws IOException {
         List<SourceRecord> all = new ArrayList<>();
-        try (Records file = new Records(source, Reading.DEFAULT, new Destination("things", List.of()));
+        try (Records file = new Records(source, FileReading.DEFAULT, new Destination("things", List.of()));
                 RecordSource records = file.read()) {
             for (SourceRecord record = records.next(); record != null; record = records.next()) {
                 all.add(record);

@@ -11,7 +11,7 @@ record ReadFile(Iterator<SourceRecord> records, List<String> notes) implements R
     static ReadFile of(String name, byte[] content, CsvOptions options) throws IOException {
         try (SourceFile file = SourceFile.copyOf(name, target -> target.write(content));
                 Records records = new Records(
-                        file, new Reading(null, null, null, options), new Destination("things", List.of()));
+                        file, new FileReading(null, null, null, options), new Destination("things", List.of()));
                 RecordSource source = records.read()) {
             List<String> notes = source.notes();
             List<SourceRecord> all = new ArrayList<>();

@@ -8,7 +8,7 @@ import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.FileForm;
-import io.partita.shell.source.Reading;
+import io.partita.shell.source.FileReading;
 import io.partita.shell.source.SourceFile;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
@@ -248,7 +248,7 @@ class RoundTripTest {
                 FileImport judged = new FileImport(
                         connection,
                         file,
-                        new Reading(form, null, null, CsvOptions.DEFAULT),
+                        new FileReading(form, null, null, CsvOptions.DEFAULT),
                         "copies",
                         wanted,
                         Progress.NONE)) {

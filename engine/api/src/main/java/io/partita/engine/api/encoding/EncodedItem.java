@@ -109,9 +109,21 @@ final class EncodedItem implements Item {
         return new ShapedItem(wanted, found);
     }
 
-    boolean locate(ItemShape wanted, int[] starts, int[] lengths) {
+    /** Finds where the values of a shape begin and how long they are, and returns the array that has them. An absent one has the length 0. */
+    byte[] locate(ItemShape wanted, int[] starts, int[] lengths) {
         DirectoryLayout layout = DirectoryLayout.of(wanted, bytes, directory, values);
-        return layout != null && values >= Long.BYTES && layout.locate(bytes, directory, starts, lengths);
+        if (layout == null || !layout.locate(bytes, directory, starts, lengths)) {
+            Arrays.fill(lengths, 0);
+            ItemDirectory entries = entries();
+            while (entries.nextLike(wanted)) {
+                int place = entries.placeIn(wanted);
+                if (place >= 0) {
+                    starts[place] = entries.valueAt();
+                    lengths[place] = entries.valueLength();
+                }
+            }
+        }
+        return bytes;
     }
 
     private void search(ItemShape wanted, @Nullable AttributeValue[] found) {

@@ -118,6 +118,14 @@ final class ItemDirectory {
         return name + nameLength;
     }
 
+    int valueAt() {
+        return value;
+    }
+
+    int valueLength() {
+        return valueLength;
+    }
+
     AttributeValue value() {
         return ValueEncoding.readWhole(bytes, value, valueLength);
     }

@@ -31,7 +31,13 @@ public sealed interface Credentials {
      * @param externalId which the role's owner may demand; empty for none
      * @param sessionName by which Amazon's logs name the caller
      */
-    record Role(String arn, Credentials source, String externalId, String sessionName) implements Credentials {}
+    record Role(String arn, Credentials source, String externalId, String sessionName) implements Credentials {
+
+        /** A role without an external id, whose session has the name {@code partita}. */
+        public Role(String arn, Credentials source) {
+            this(arn, source, "", "partita");
+        }
+    }
 
     /**
      * A session that a second factor opens.

@@ -1,5 +1,7 @@
 package io.partita.engine.api.reduction;
 
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import java.util.Iterator;
 import java.util.List;
@@ -19,6 +21,16 @@ public interface Reducer {
      */
     @Nullable
     List<Item> reduce(Iterator<Item> items);
+
+    /** The columns that it needs of items with a projection: some of its paths, or any if it has none. Null if it takes no batches. */
+    default @Nullable List<Path> columns(Projection projection) {
+        return null;
+    }
+
+    /** The same result for the same items as columns, or null if it has to see them as rows. */
+    default @Nullable List<Item> reduce(BatchPage page) {
+        return null;
+    }
 
     /** The bytes of which {@link #of} makes the same reducer in another process. */
     byte[] encoded();

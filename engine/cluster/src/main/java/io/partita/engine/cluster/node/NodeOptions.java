@@ -126,6 +126,7 @@ public record NodeOptions(
                 Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS),
                 budget.rowCacheBytes(),
                 budget.rangeCacheBytes(),
+                budget.columnCacheBytes(),
                 directory);
     }
 

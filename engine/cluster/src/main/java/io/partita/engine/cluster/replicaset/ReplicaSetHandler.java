@@ -326,9 +326,7 @@ public final class ReplicaSetHandler implements MessageHandler {
         PartialPage page = set.read(asked, request.consistent());
         byte[] answer = ReadEncoding.encodePage(new AnswerEncoding.Given<>(page));
         while (answer.length > answerBytes && page.scannedCount() > 1) {
-            PageRequest.Bounds fewer = new PageRequest.Bounds(
-                    page.scannedCount() / 2, asked.bounds().bytes());
-            asked = new PageRequest(asked.keyspace(), asked.ranges(), asked.descending(), asked.evaluation(), fewer);
+            asked = asked.upTo(page.scannedCount() / 2);
             page = set.read(asked, request.consistent());
             answer = ReadEncoding.encodePage(new AnswerEncoding.Given<>(page));
         }

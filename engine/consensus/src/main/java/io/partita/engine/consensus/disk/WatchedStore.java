@@ -4,6 +4,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -115,6 +117,11 @@ final class WatchedStore implements UnloggedStore {
         @Override
         public Entries cachedRange(byte[] from, byte[] to) {
             return new WatchedEntries(watched(() -> state.cachedRange(from, to)));
+        }
+
+        @Override
+        public ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+            return watched(() -> state.chunk(from, to, shape));
         }
 
         @Override

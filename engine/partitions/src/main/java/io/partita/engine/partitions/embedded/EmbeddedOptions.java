@@ -101,11 +101,6 @@ public record EmbeddedOptions(
                 graphs);
     }
 
-    /** These options for a process that has no other use for its heap. */
-    public EmbeddedOptions owningHeap() {
-        return withBudget(budget.owningHeap(Runtime.getRuntime().maxMemory()));
-    }
-
     public EmbeddedOptions withArchive(ArchiveOptions newArchive) {
         return new EmbeddedOptions(
                 partitionsPerTable,

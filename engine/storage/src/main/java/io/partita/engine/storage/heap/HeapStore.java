@@ -3,7 +3,12 @@ package io.partita.engine.storage.heap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.chunk.CacheRoom;
+import io.partita.engine.storage.chunk.ChunkCache;
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,14 +25,29 @@ import org.jspecify.annotations.Nullable;
  * <p>A commit of one key copies some 2 KB. Safe for use by several threads at once.
  */
 public final class HeapStore implements OrderedStore {
+    private final ChunkCache chunks;
+
     /** Null when the store is closed. */
-    private volatile @Nullable TreeNode root = new TreeLeaf(new Object());
+    private volatile @Nullable Version latest;
+
+    /** @param number how many commits have made the tree */
+    private record Version(TreeNode root, long number) {}
+
+    public HeapStore() {
+        CacheRoom room = new CacheRoom(StoreBudget.DEFAULT.columnCacheBytes());
+        chunks = new ChunkCache(room);
+        room.tenants().add(chunks);
+        latest = new Version(new TreeLeaf(new Object()), 0);
+    }
+
+    private HeapStore(HeapStore original) {
+        chunks = original.chunks;
+        latest = original.latest();
+    }
 
     @Override
     public State freeze() {
-        HeapStore copy = new HeapStore();
-        copy.root = root();
-        return new Frozen(copy);
+        return new Frozen(new HeapStore(this));
     }
 
     /** @param copy shares its nodes with the original, and takes no commits */
@@ -63,8 +83,13 @@ public final class HeapStore implements OrderedStore {
         }
 
         @Override
+        public ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+            return copy.chunks.rows(this, copy.latest().number(), from, to, shape);
+        }
+
+        @Override
         public void close() {
-            copy.close();
+            copy.latest = null;
         }
     }
 
@@ -98,7 +123,9 @@ public final class HeapStore implements OrderedStore {
         for (WriteBatch.Change change : batch.changes()) {
             state = apply(change, state, edit);
         }
-        root = state;
+        long number = latest().number() + 1;
+        chunks.note(batch, number);
+        latest = new Version(state, number);
     }
 
     private static TreeNode apply(WriteBatch.Change change, TreeNode state, Object edit) {
@@ -159,11 +186,16 @@ public final class HeapStore implements OrderedStore {
 
     @Override
     public synchronized void close() {
-        root = null;
+        latest = null;
+        chunks.clear();
     }
 
     private TreeNode root() {
-        TreeNode state = root;
+        return latest().root();
+    }
+
+    private Version latest() {
+        Version state = latest;
         if (state == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The store in memory is closed");
         }

@@ -1,6 +1,7 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.chunk.CacheRoom;
 import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A full cache takes a run only in the place of runs that were not used for long. So a scan of more than it can
  * hold keeps its first part cached, and makes little garbage. Safe for any number of readers and one committer.
  */
-final class RangeCache {
+final class RangeCache implements CacheRoom.Tenant {
     private static final int LOGGED_CHANGES = 1_024;
 
     /** Each change copies a part of its run. After so many without a reader, reading the run again is cheaper. */
@@ -38,7 +39,7 @@ final class RangeCache {
     /** So many of the latest changed runs keep their former versions. */
     private static final int KEPT_VERSIONS = 128;
 
-    private final RangeRoom room;
+    private final CacheRoom room;
     private final boolean keepsFormer;
     /** By their first keys. They do not overlap. */
     private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(KeyOrder::compare);
@@ -63,7 +64,7 @@ final class RangeCache {
     private volatile long written;
 
     /** @param keepsFormer whether its readers ask for former versions */
-    RangeCache(RangeRoom room, boolean keepsFormer) {
+    RangeCache(CacheRoom room, boolean keepsFormer) {
         this.keepsFormer = keepsFormer;
         this.room = room;
     }
@@ -112,7 +113,7 @@ final class RangeCache {
             }
             version = former.run();
         }
-        long now = room.clock.get();
+        long now = room.now();
         if (run.usedAt != now) {
             run.usedAt = now;
         }
@@ -133,7 +134,7 @@ final class RangeCache {
 
     /** Takes note of bytes that a long walk has read, from here or from the database. */
     void advance(long read) {
-        room.clock.addAndGet(read);
+        room.advance(read);
     }
 
     /** Whether a run of this size is worth making. */
@@ -141,7 +142,8 @@ final class RangeCache {
         return room.makeRoom(more);
     }
 
-    synchronized void removeUnusedSince(long time) {
+    @Override
+    public synchronized void removeUnusedSince(long time) {
         runs.values().stream().filter(run -> run.usedAt < time).forEach(this::remove);
     }
 
@@ -183,7 +185,7 @@ final class RangeCache {
     }
 
     private synchronized void add(CachedRun run) {
-        run.usedAt = room.clock.get();
+        run.usedAt = room.now();
         put(run);
         counts.add(run, 1);
     }
@@ -192,7 +194,7 @@ final class RangeCache {
         runs.put(run.from, run);
         byFirstKey.put(new RowKey(run.from), run);
         byEnd.put(new RowKey(run.to), run);
-        room.bytes.addAndGet(run.bytes());
+        room.hold(run.bytes());
     }
 
     private boolean isUnchanged(CachedRun run) {
@@ -261,7 +263,7 @@ final class RangeCache {
             remove(run);
             addJoined(changed);
         } else {
-            room.bytes.addAndGet(-run.bytes());
+            room.hold(-run.bytes());
             keepFormer(run, changed);
             put(changed);
         }
@@ -282,7 +284,7 @@ final class RangeCache {
         counts.add(run, -1);
         byFirstKey.remove(new RowKey(run.from));
         byEnd.remove(new RowKey(run.to));
-        room.bytes.addAndGet(-run.bytes());
+        room.hold(-run.bytes());
     }
 
     /** The database has the batch. */

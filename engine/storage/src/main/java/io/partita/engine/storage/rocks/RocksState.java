@@ -1,6 +1,8 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,14 @@ final class RocksState implements OrderedStore.State {
     public OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
         checkOpen();
         return new LazyEntries(store.ranges(), snapshot, this, from, to, descending);
+    }
+
+    @Override
+    public ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+        ChunkRows found = store.chunks().rows(this, snapshot.sequence, from, to, shape);
+        // The version of a snapshot that has ended means nothing to the cache.
+        checkOpen();
+        return read(open -> found);
     }
 
     private void checkOpen() {

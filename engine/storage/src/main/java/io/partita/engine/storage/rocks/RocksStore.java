@@ -6,6 +6,7 @@ import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.chunk.ChunkCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,6 +208,10 @@ public final class RocksStore implements UnloggedStore {
                 : entries;
     }
 
+    ChunkCache chunks() {
+        return caches.chunks;
+    }
+
     RangeCache ranges() {
         return ranges;
     }
@@ -283,18 +288,24 @@ public final class RocksStore implements UnloggedStore {
         Set<RowKey> cached = rows.begin(batch);
         shortRanges.cache().begin(batch, sequence);
         ranges.begin(batch, sequence);
+        caches.chunks.note(batch, sequence + 1);
         boolean written = false;
         try {
             write(batch, sync);
             written = true;
         } finally {
             if (!written) {
-                shortRanges.cache().clear();
-                ranges.clear();
+                forgetRanges();
             }
             ranges.end();
             rows.end(batch, written ? cached : Set.of());
         }
+    }
+
+    private void forgetRanges() {
+        shortRanges.cache().clear();
+        ranges.clear();
+        caches.chunks.clear();
     }
 
     private void write(WriteBatch batch, boolean sync) {
@@ -352,8 +363,7 @@ public final class RocksStore implements UnloggedStore {
     /** Ends all that use the database, and the database; forgets what was cached. */
     private void closeDatabase() {
         rows.suspend();
-        shortRanges.cache().clear();
-        ranges.clear();
+        forgetRanges();
         walks.endAll();
         RocksDatabase open = database;
         database = null;

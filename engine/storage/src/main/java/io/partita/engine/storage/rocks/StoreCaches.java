@@ -2,6 +2,8 @@ package io.partita.engine.storage.rocks;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.partita.engine.storage.StoreBudget;
+import io.partita.engine.storage.chunk.CacheRoom;
+import io.partita.engine.storage.chunk.ChunkCache;
 import java.util.HashMap;
 import java.util.Map;
 import org.rocksdb.HyperClockCache;
@@ -18,20 +20,23 @@ final class StoreCaches implements AutoCloseable {
     final RowCache rows;
     final RangeCache ranges;
     final RangeCache shortRanges;
+    final ChunkCache chunks;
     private final CachePool pool;
 
     private static final class CachePool {
         final HyperClockCache blocks;
         final Cache<RowKey, byte[]> rows;
-        final RangeRoom ranges;
-        final RangeRoom shortRanges;
+        final CacheRoom ranges;
+        final CacheRoom shortRanges;
+        final CacheRoom chunks;
         int nextStore;
 
         CachePool(StoreBudget budget) {
             this.blocks = new HyperClockCache(budget.blockCacheBytes(), ANY_ENTRY_SIZE, AUTOMATIC_SHARDS, false);
             this.rows = RowCache.newRows(budget.rowCacheBytes());
-            this.ranges = new RangeRoom(budget.rangeCacheBytes());
-            this.shortRanges = new RangeRoom(budget.rangeCacheBytes() / 4);
+            this.ranges = new CacheRoom(budget.rangeCacheBytes());
+            this.shortRanges = new CacheRoom(budget.rangeCacheBytes() / 4);
+            this.chunks = new CacheRoom(budget.columnCacheBytes());
         }
     }
 
@@ -44,8 +49,10 @@ final class StoreCaches implements AutoCloseable {
             this.rows = new RowCache(pool.rows, pool.nextStore++);
             this.ranges = new RangeCache(pool.ranges, true);
             this.shortRanges = new RangeCache(pool.shortRanges, false);
-            pool.ranges.caches.add(ranges);
-            pool.shortRanges.caches.add(shortRanges);
+            this.chunks = new ChunkCache(pool.chunks);
+            pool.chunks.tenants().add(chunks);
+            pool.ranges.tenants().add(ranges);
+            pool.shortRanges.tenants().add(shortRanges);
         }
     }
 
@@ -57,9 +64,10 @@ final class StoreCaches implements AutoCloseable {
     @Override
     public void close() {
         synchronized (SHARED) {
-            pool.ranges.caches.remove(ranges);
-            pool.shortRanges.caches.remove(shortRanges);
-            if (pool.ranges.caches.isEmpty()) {
+            pool.ranges.tenants().remove(ranges);
+            pool.shortRanges.tenants().remove(shortRanges);
+            pool.chunks.tenants().remove(chunks);
+            if (pool.ranges.tenants().isEmpty()) {
                 SHARED.remove(budget, pool);
                 pool.blocks.close();
             }

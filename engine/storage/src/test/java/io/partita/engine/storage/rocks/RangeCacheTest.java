@@ -259,7 +259,7 @@ class RangeCacheTest {
 
     @Test
     void storesShareTheirCachesByNeedAndKeepTheirOwnRows() {
-        StoreBudget shared = new StoreBudget(1 << 20, 8 << 20, 1 << 20, 800_000, directory);
+        StoreBudget shared = new StoreBudget(1 << 20, 8 << 20, 1 << 20, 800_000, 0, directory);
         try (RocksStore busy = RocksStore.open(directory.resolve("busy"), shared)) {
             fill(busy, 1);
             try (RocksStore idle = RocksStore.open(directory.resolve("idle"), shared)) {

@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnConversion implements ScalarFunction {
     private final ColumnDefinition column;
     private final ColumnRule rule;
+    private final String declared;
 
     /** The stored type whose values all stay as they are, or null. */
     private final @Nullable AttributeType kept;
 
     /** @param declared the text of the type, such as {@code DECIMAL(6, 2)} */
     public ColumnConversion(String name, SqlType type, String declared) {
+        this.declared = declared;
         this.column = new ColumnDefinition(
                 name,
                 Objects.requireNonNull(type.stored()),
@@ -33,6 +35,10 @@ public final class ColumnConversion implements ScalarFunction {
         // Only the rule of a key makes a time of a number.
         this.rule = new ColumnRule(column, type, ColumnRule.Role.INDEX_KEY, false, null, null);
         this.kept = rule.takesAll() ? type.stored() : null;
+    }
+
+    public String declared() {
+        return declared;
     }
 
     /** Whether a function is such a conversion, and leaves all values of a stored type as they are. */

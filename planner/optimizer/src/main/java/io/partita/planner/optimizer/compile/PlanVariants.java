@@ -105,12 +105,18 @@ public final class PlanVariants {
         Map<String, SampledRows> samples = samples();
         return samples.isEmpty() && latitude == Latitude.FREE && !hasBranches
                 ? general
-                : choose(text, new Estimator.Basis(latitude, samples, arguments));
+                : choose(
+                        text,
+                        new Estimator.Basis(
+                                latitude,
+                                samples,
+                                arguments,
+                                catalog.capabilities().hasItemsInProcess()));
     }
 
     /** The plan that needs the fewest permissions. */
     public Plan plain(String text, Arguments arguments) {
-        return choose(text, new Estimator.Basis(Latitude.PLAIN, Map.of(), arguments));
+        return choose(text, new Estimator.Basis(Latitude.PLAIN, Map.of(), arguments, false));
     }
 
     /** From now on, all executions get the plain plan. */

@@ -36,6 +36,7 @@ public final class Estimator implements KnownValues {
     private final Map<String, TableEstimates> sampled = new HashMap<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
     private final Arguments arguments;
+    private final boolean hasColumns;
     private final Set<BranchDecision> decisions = new LinkedHashSet<>();
     private boolean hasBranches;
     private boolean hasChoice;
@@ -45,12 +46,13 @@ public final class Estimator implements KnownValues {
      * What an execution adds to the text of its statement.
      *
      * @param samples by the name of the table
+     * @param hasColumns whether the store is in this process, and scans the columns that it keeps there
      */
-    public record Basis(Latitude latitude, Map<String, SampledRows> samples, Arguments arguments) {
+    public record Basis(Latitude latitude, Map<String, SampledRows> samples, Arguments arguments, boolean hasColumns) {
         /** For a plan that serves all values. */
-        public static final Basis SCHEMA = new Basis(Latitude.FREE, Map.of(), Arguments.NONE);
+        public static final Basis SCHEMA = new Basis(Latitude.FREE, Map.of(), Arguments.NONE, false);
 
-        public static final Basis PLAIN = new Basis(Latitude.PLAIN, Map.of(), Arguments.NONE);
+        public static final Basis PLAIN = new Basis(Latitude.PLAIN, Map.of(), Arguments.NONE, false);
     }
 
     /**
@@ -70,6 +72,7 @@ public final class Estimator implements KnownValues {
         this.literals = literals;
         this.latitude = basis.latitude();
         this.arguments = basis.arguments();
+        this.hasColumns = basis.hasColumns();
         basis.samples()
                 .forEach((table, sample) ->
                         sampled.put(table, new TableEstimates(table, sample, arguments.unnoticed())));
@@ -104,6 +107,10 @@ public final class Estimator implements KnownValues {
 
     public boolean hasSample(SqlTable table) {
         return sampled.containsKey(table.name());
+    }
+
+    public boolean hasColumns() {
+        return hasColumns;
     }
 
     public boolean hasSamples() {

@@ -182,8 +182,8 @@ class StatementCompilerTest {
         assertThat(compiler.compile(text, SessionOptions.DEFAULT.withDialect(Dialect.PARTIQL)))
                 .isNotSameAs(compile(text));
         assertThat(compiler.compile(text, SessionOptions.DEFAULT.withMaxReadUnits(5)))
-                .as("which is no business of plans")
-                .isSameAs(compile(text));
+                .as("the size of a budget is no business of plans")
+                .isSameAs(compiler.compile(text, SessionOptions.DEFAULT.withMaxReadUnits(6)));
     }
 
     @Test

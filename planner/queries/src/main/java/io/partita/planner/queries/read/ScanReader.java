@@ -156,7 +156,7 @@ final class ScanReader {
     }
 
     private int megabytes(int segments) {
-        int most = groupsInProcess() ? Reduction.MAX_IN_PROCESS : Reduction.MAX_MEGABYTES;
+        int most = reducesInProcess() ? Reduction.MAX_IN_PROCESS : Reduction.MAX_MEGABYTES;
         return read.isFrugal(scan.table()) ? 1 : read.store().affordableMegabytes(segments, most);
     }
 
@@ -201,15 +201,13 @@ final class ScanReader {
         long segments = isReducing() && bytes >= SPLIT_BYTES && !read.isFrugal(scan.table())
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
                 : bytes / SEGMENT_BYTES;
-        int useful = groupsInProcess() ? Math.max(2, Runtime.getRuntime().availableProcessors()) : Integer.MAX_VALUE;
+        int useful = reducesInProcess() ? Math.max(2, Runtime.getRuntime().availableProcessors()) : Integer.MAX_VALUE;
         return (int) Math.max(1, Math.min(Math.min(read.workers().parallelism(), useful), segments));
     }
 
-    /** Each segment and page makes its groups again, which only pays while it keeps another core busy. */
-    private boolean groupsInProcess() {
-        return isReducing()
-                && read.work().makesGroups()
-                && read.context().store().capabilities().hasItemsInProcess();
+    /** Each segment and page prepares its expressions and makes its groups again, which only pays while it keeps another core busy. */
+    private boolean reducesInProcess() {
+        return isReducing() && read.context().store().capabilities().hasItemsInProcess();
     }
 
     /** Whether no row waits for a small page, and the scan policy has room for large ones. */

@@ -1,5 +1,7 @@
 package io.partita.planner.queries.reduction;
 
+import io.partita.engine.api.column.RowBatch;
+import io.partita.planner.queries.column.BatchScalars;
 import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.queries.operator.tuples.RowOrder;
 import io.partita.planner.queries.spill.RowSorter;
@@ -24,16 +26,23 @@ final class FirstOfPage {
         this.sorter = new RowSorter(order, wanted.count(), memory);
     }
 
-    RowSorter sorter() {
-        return sorter;
-    }
-
     void add(Row row) {
         int kinds = order.firstOfKinds();
         sorter.add(order.keys(row, arguments), row);
         if (order.firstOfKinds() > kinds) {
             firstOfKinds.add(row);
         }
+    }
+
+    /** What takes batches. It decodes only the rows that may be wanted, or may have a new kind of value. */
+    Consumer<RowBatch> overBatches(BatchScalars scalars) {
+        FirstCandidates candidates = new FirstCandidates(wanted, scalars);
+        return batch -> {
+            RowBatch rest = candidates.among(batch, sorter.lastWanted());
+            for (int row = 0; row < rest.size(); row++) {
+                add(scalars.row(rest, row));
+            }
+        };
     }
 
     /** A further row follows the first ones only if it has a kind of value that they lack. */

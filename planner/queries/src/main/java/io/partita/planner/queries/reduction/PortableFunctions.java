@@ -1,5 +1,6 @@
 package io.partita.planner.queries.reduction;
 
+import io.partita.planner.catalog.column.ColumnConversion;
 import io.partita.planner.catalog.names.OtherAttributes;
 import io.partita.planner.values.aggregate.TimeExtreme;
 import io.partita.planner.values.dialect.DecimalOperator;
@@ -23,6 +24,7 @@ import io.partita.planner.values.function.time.IntervalOperator;
 import io.partita.planner.values.implicit.ArrayOperator;
 import io.partita.planner.values.implicit.DialectFunction;
 import io.partita.planner.values.implicit.JsonCoercion;
+import io.partita.planner.values.implicit.TypedColumn;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -82,6 +84,20 @@ final class PortableFunctions {
         return BY_NAME.get(name);
     }
 
+    /** The same scalar without what only its errors need. The engine reports none. */
+    static Scalar forEngine(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call) || !scalar.has(TypedColumn::is)) {
+            return scalar;
+        }
+        return call.function() instanceof TypedColumn typed
+                ? typed.converted(forEngine(TypedColumn.strip(call)))
+                : new Scalar.Call(
+                        call.function(),
+                        call.operands().stream()
+                                .map(PortableFunctions::forEngine)
+                                .toList());
+    }
+
     /** Whether a scalar depends only on its row, the parameters of the statement, its time and its zone. */
     static boolean isPortable(Scalar scalar) {
         if (!(scalar instanceof Scalar.Call call)) {
@@ -93,6 +109,8 @@ final class PortableFunctions {
         return (NAMES.containsKey(function)
                         || function instanceof SourceName
                         || function instanceof TimeExtreme
+                        || (function instanceof TypedColumn typed && typed.conversion() instanceof ColumnConversion)
+                        || function instanceof ColumnConversion
                         || function instanceof OtherAttributes)
                 && call.operands().stream().allMatch(PortableFunctions::isPortable);
     }

@@ -10,18 +10,17 @@ import io.partita.engine.api.reduction.Reducer;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.plans.TableAccess;
 import io.partita.planner.queries.access.Cursor;
-import io.partita.planner.queries.operator.joins.PartnerKeys;
+import io.partita.planner.queries.operator.grouping.PageGroups;
+import io.partita.planner.queries.operator.tuples.CancellationCheck;
 import io.partita.planner.queries.read.TableReader;
 import io.partita.planner.queries.read.context.Demand;
 import io.partita.planner.queries.read.context.PageWork;
 import io.partita.planner.queries.read.context.ReadContext;
 import io.partita.planner.queries.read.context.Remainders;
 import io.partita.planner.queries.read.context.StepRows;
-import io.partita.planner.queries.reduction.PagePlan.Computing;
 import io.partita.planner.queries.reduction.PagePlan.Keeping;
 import io.partita.planner.queries.reduction.PagePlan.RowStep;
 import io.partita.planner.values.expression.Arguments;
-import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.ItemRow;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.row.Tuple;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table access with the nodes above it that a {@link PagePlan} can compute. To be opened once. */
-public final class ReducedRead implements PageWork {
+final class ReducedRead implements PageWork {
     /**
      * Stands before and after the rest of a page whose first items have made a large result already. The cursor finishes
      * that rest when it gets there, because expressions can make rows a thousand times as large as their items.
@@ -47,89 +46,50 @@ public final class ReducedRead implements PageWork {
 
     private final TableAccess access;
     private final PagePlan plan;
-    /** The nodes whose rows are counted by the last counts of a result. */
+    /** The nodes whose rows are counted by the counts of a result. */
     private final List<RowNode> nodes;
 
     private final ReadContext context;
     private final AtomicLongArray counts;
-    /** Null once the store has declined, which it would mostly do again. */
+
+    /** The count of the access, which a remainder precedes. */
+    private final int firstCount;
+    /** Null once the store has declined a whole page, which it would mostly do again. */
     private volatile @Nullable Reducer reducer;
 
-    private ReducedRead(TableAccess access, PagePlan plan, List<RowNode> nodes, ReadContext context) {
-        this.access = access;
-        this.plan = plan;
-        this.nodes = nodes;
+    ReducedRead(PageSteps chain, List<RowStep> steps, PagePlan.Summary summary, ReadContext context) {
+        this.access = chain.leaf().access();
+        Stream<RowStep> remainder =
+                Stream.ofNullable(Remainders.of(access, context.arguments())).map(Keeping::new);
+        this.plan = new PagePlan(Stream.concat(remainder, steps.stream()).toList(), summary);
+        this.nodes =
+                Stream.concat(Stream.of(chain.leaf()), chain.nodes().stream()).toList();
         this.context = context;
+        this.firstCount = plan.steps().size() - steps.size();
         this.counts = new AtomicLongArray(plan.steps().size() + 1);
     }
 
-    /** The read of a summary of all rows of a node, or null if the node needs more than a page at a time. */
-    public static @Nullable ReducedRead of(RowNode node, PagePlan.Summary summary, ReadContext context) {
-        RowNode below = node;
-        for (RowNode input = inputOfStep(below); input != null; input = inputOfStep(below)) {
-            below = input;
-        }
+    /** Whether it can read a summary of the rows of some steps. */
+    static boolean suits(PageSteps chain, PagePlan.Summary summary, ReadContext context) {
         boolean keepsOrder = summary instanceof PagePlan.AllRows || summary instanceof PagePlan.DistinctRows;
-        if (!(below instanceof RowNode.Access leaf) || !TableReader.takesWork(leaf.access(), context, keepsOrder)) {
-            return null;
+        if (!TableReader.takesWork(chain.leaf().access(), context, keepsOrder) || !chain.arePortable()) {
+            return false;
         }
-        List<RowNode> nodes = new ArrayList<>();
-        List<RowStep> steps = new ArrayList<>();
-        for (RowNode each = node; !(each instanceof RowNode.Access); each = inputOfStep(each)) {
-            nodes.add(0, each);
-            steps.add(0, step(each));
-        }
-        nodes.add(0, leaf);
-        Scalar remainder = Remainders.of(leaf.access(), context.arguments());
-        if (remainder != null) {
-            steps.add(0, new Keeping(remainder));
-        }
-        PagePlan plan = new PagePlan(steps, summary);
-        return plan.width() <= ItemShape.MAX_NAMES && plan.scalars().stream().allMatch(PortableFunctions::isPortable)
-                ? new ReducedRead(leaf.access(), plan, nodes, context)
-                : null;
-    }
-
-    /** The input of a node that works on one row at a time, or null for any other node. */
-    private static @Nullable RowNode inputOfStep(RowNode node) {
-        if (node instanceof RowNode.Compute compute) {
-            return compute.input();
-        } else if (node instanceof RowNode.Project project) {
-            return project.input();
-        }
-        return node instanceof RowNode.Qualify qualify ? qualify.input() : null;
-    }
-
-    private static RowStep step(RowNode node) {
-        if (node instanceof RowNode.Compute compute) {
-            return new Computing(compute.outputs());
-        } else if (node instanceof RowNode.Project project) {
-            return new Computing(project.outputs());
-        }
-        return new Keeping(((RowNode.Qualify) node).predicate());
-    }
-
-    /** This read of all rows, which may leave out those that have no partner in a join. */
-    public ReducedRead among(@Nullable PartnerKeys partners) {
-        return partners == null
-                ? this
-                : new ReducedRead(access, new PagePlan(plan.steps(), new PagePlan.AllRows(partners)), nodes, context);
-    }
-
-    /** Whether it drops rows. */
-    public boolean isSelective() {
-        return access.filter() != null || plan.steps().stream().anyMatch(Keeping.class::isInstance);
+        PagePlan ends = new ReducedRead(chain, List.of(), summary, context).plan;
+        return ends.width() <= ItemShape.MAX_NAMES && ends.scalars().stream().allMatch(PortableFunctions::isPortable);
     }
 
     /**
      * The summaries of all pages, one after the other.
      *
      * @param steps learns how many rows each node has made when the cursor is closed; or null
+     * @param release runs then too
      */
-    public Cursor<Row> open(Demand demand, @Nullable StepRows steps) {
+    Cursor<Row> open(Demand demand, @Nullable StepRows steps, Runnable release) {
         reducer = offered();
         Cursor<Item> items = TableReader.open(access, context, demand, this);
         boolean areTuples = plan.width() >= 0;
+        CancellationCheck cancellationCheck = new CancellationCheck(context.execution());
         return new Cursor<>() {
             private Iterator<Item> finished = Collections.emptyIterator();
 
@@ -140,6 +100,8 @@ public final class ReducedRead implements PageWork {
             @Override
             @SuppressWarnings("ReferenceEquality")
             public @Nullable Row next() {
+                // A join can make very many rows of one page.
+                cancellationCheck.step();
                 Item item = nextItem();
                 for (; item == PUT_OFF; item = nextItem()) {
                     finished = finish(Stream.generate(this::nextItem)
@@ -147,7 +109,9 @@ public final class ReducedRead implements PageWork {
                                     .toList())
                             .iterator();
                 }
-                return item == null ? null : areTuples ? new Tuple(((ShapedItem) item).values()) : new ItemRow(item);
+                return item == null
+                        ? null
+                        : areTuples && item instanceof ShapedItem tuple ? new Tuple(tuple.values()) : new ItemRow(item);
             }
 
             @Override
@@ -158,8 +122,9 @@ public final class ReducedRead implements PageWork {
             @Override
             public void close() {
                 items.close();
+                release.run();
                 for (int i = 0; steps != null && i < nodes.size(); i++) {
-                    steps.of(nodes.get(i)).add(counts.getAndSet(counts.length() - nodes.size() + i, 0));
+                    steps.of(nodes.get(i)).add(counts.getAndSet(firstCount + i, 0));
                 }
             }
         };
@@ -173,13 +138,13 @@ public final class ReducedRead implements PageWork {
         }
         Arguments arguments = context.arguments();
         PlanReducer offer = new PlanReducer(
-                plan,
+                plan.with(PortableFunctions::forEngine),
                 arguments.values(),
                 arguments.now(),
                 context.execution().timeZone(),
                 InstantSource.fixed(arguments.now()));
         try {
-            return store.isEmbedded() || offer.encoded().length <= Reducer.MAX_BYTES ? offer : null;
+            return store.hasItemsInProcess() || offer.encoded().length <= Reducer.MAX_BYTES ? offer : null;
         } catch (StoreException cannotTravel) {
             return null;
         }
@@ -188,12 +153,6 @@ public final class ReducedRead implements PageWork {
     @Override
     public @Nullable Reducer reducer() {
         return reducer;
-    }
-
-    @Override
-    public boolean makesGroups() {
-        return plan.summary() instanceof PagePlan.GroupStates groups
-                && !groups.keys().isEmpty();
     }
 
     @Override
@@ -210,7 +169,7 @@ public final class ReducedRead implements PageWork {
                 while (at < page.size() && !PageResult.beginsWith(page.get(at))) {
                     at++;
                 }
-                reducer = null;
+                reducer = page.stream().anyMatch(PageResult::beginsWith) ? reducer : null;
                 ListIterator<Item> stored = page.subList(0, at).listIterator(from);
                 take(reduceHere(stored), rows);
                 if (stored.hasNext()) {
@@ -240,7 +199,7 @@ public final class ReducedRead implements PageWork {
             rows.addAll(result.rows());
         } else {
             ItemShape shape = PageResult.shape(plan.width());
-            result.rows().forEach(row -> rows.add(row.select(shape)));
+            result.rows().forEach(row -> rows.add(row instanceof PageGroups ? row : row.select(shape)));
         }
     }
 }

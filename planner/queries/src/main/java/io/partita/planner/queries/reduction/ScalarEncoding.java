@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.encoding.PathEncoding;
 import io.partita.engine.api.encoding.ValueEncoding;
+import io.partita.planner.catalog.column.ColumnConversion;
 import io.partita.planner.catalog.names.OtherAttributes;
 import io.partita.planner.values.aggregate.TimeExtreme;
 import io.partita.planner.values.expression.Scalar;
@@ -31,6 +32,7 @@ final class ScalarEncoding {
     private static final int SOURCE_NAME = 9;
     private static final int TIME_EXTREME = 10;
     private static final int OTHER_ATTRIBUTES = 11;
+    private static final int CONVERSION = 12;
 
     private ScalarEncoding() {}
 
@@ -78,6 +80,10 @@ final class ScalarEncoding {
             writer.writeByte(TIME_EXTREME);
             writer.writeByte(extreme.greatest() ? 1 : 0);
             writer.writeString(extreme.resultType().name());
+        } else if (function instanceof ColumnConversion conversion) {
+            writer.writeByte(CONVERSION);
+            writer.writeString(conversion.resultType().name());
+            writer.writeString(conversion.declared());
         } else if (function instanceof OtherAttributes others) {
             writer.writeByte(OTHER_ATTRIBUTES);
             writer.writeVariable(others.shown().size());
@@ -122,6 +128,7 @@ final class ScalarEncoding {
             case CALL -> PortableFunctions.find(reader.readString());
             case SOURCE_NAME -> new SourceName("");
             case TIME_EXTREME -> new TimeExtreme(reader.readFlag(), SqlType.valueOf(reader.readString()));
+            case CONVERSION -> new ColumnConversion("value", SqlType.valueOf(reader.readString()), reader.readString());
             case OTHER_ATTRIBUTES -> new OtherAttributes(Set.copyOf(reader.readList(ByteReader::readString)));
             default -> null;
         };

@@ -132,6 +132,11 @@ public record SessionOptions(
         return dialect.isSql() && store.hasGate() && !transactions.hasAmazonLimits();
     }
 
+    /** Whether scans are computed where the items are, and no budget or pace counts their units. */
+    public boolean scansFreely() {
+        return pushesDown && maxReadUnits == 0 && scanUnitsPerSecond == 0;
+    }
+
     public SessionOptions withDialect(Dialect value) {
         return with(copy -> copy.dialect = value);
     }

@@ -54,6 +54,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -320,7 +321,22 @@ public final class StatementStore implements UndoingStore {
                         request.options(),
                         () -> merged(request, candidates(request)))
                 : merged(request, List.of());
-        return merged.page(request.options(), options -> stored(request.withOptions(options)));
+        Function<ReadOptions, Page> read = options -> stored(request.withOptions(options));
+        MaskedScan masked = mayMask(request)
+                ? MaskedScan.of(merged.schema(), before.written(request.table(), null, null), merged.own())
+                : null;
+        return masked == null ? merged.page(request.options(), read) : masked.page(request.options(), read);
+    }
+
+    /** The filter of a mask may be too long for a request through a network. */
+    private boolean mayMask(ScanRequest request) {
+        ReadOptions options = request.options();
+        return options.reduction() != null
+                && options.limit() == 0
+                && request.range() == null
+                && !PagePosition.of(options.startKey()).isStoreEnded()
+                && !isChecked(request.table())
+                && store.capabilities().hasItemsInProcess();
     }
 
     private MergedRead merged(ScanRequest request, List<TrackedItem> written) {

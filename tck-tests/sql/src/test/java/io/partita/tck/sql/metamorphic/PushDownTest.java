@@ -132,8 +132,10 @@ class PushDownTest {
                             rows(
                                     connection,
                                     "EXPLAIN ANALYZE SELECT city, COUNT(1) FROM sales JOIN shops ON shop = shops.id GROUP BY city"))
+                    .as("An embedded scan joins its own rows, and one through a network sends groups")
                     .anyMatch(line -> line.contains("HashJoin INNER"))
-                    .noneMatch(line -> line.contains("yielded: 1,600 rows"));
+                    .filteredOn(line -> line.contains("yielded: 1,600 rows"))
+                    .hasSize(url.contains(":file:") ? 1 : 0);
             assertThat(
                             rows(
                                     connection,

@@ -6,6 +6,8 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -84,6 +86,11 @@ record LayeredState(OrderedStore.State stored, Forks forks) implements OrderedSt
     @Override
     public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
         return forks.stackOf(from) == null ? stored.cachedRange(from, to) : range(from, to, false);
+    }
+
+    @Override
+    public ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+        return forks.stackOf(from) == null ? stored.chunk(from, to, shape) : ChunkRows.read(this, from, to, shape);
     }
 
     @Override

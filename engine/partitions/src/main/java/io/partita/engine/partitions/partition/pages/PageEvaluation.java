@@ -1,32 +1,26 @@
 package io.partita.engine.partitions.partition.pages;
 
-import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.item.ItemShape;
-import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The items of a page, as it fills entry by entry. */
-final class PageEvaluation implements ColumnPage {
+final class PageEvaluation implements Iterator<Item> {
     /** A page also ends after it has passed over so many bytes of entries with NULL. */
     private static final long MOST_SKIPPED_BYTES = 16 * PageRequest.Bounds.PAGE_BYTES;
 
     private static final int USUAL_ITEMS = 32;
-
-    /** After so many entries, a page is worth compiling its filter. */
-    private static final int LONG_PAGE = 128;
 
     private final PageRequest request;
     private final OrderedStore.Entries entries;
@@ -44,8 +38,6 @@ final class PageEvaluation implements ColumnPage {
     private @Nullable Item found;
 
     private boolean hasEnded;
-    private @Nullable EncodedColumns columns;
-    private @Nullable Predicate<Item> compiled;
 
     PageEvaluation(
             PageRequest request,
@@ -105,30 +97,8 @@ final class PageEvaluation implements ColumnPage {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return projected(skip());
-    }
-
-    @Override
-    public @Nullable EncodedColumns columns() {
-        ItemShape shape = request.evaluation().projection().shape();
-        columns = shape == null ? null : new EncodedColumns(shape);
-        return columns;
-    }
-
-    @Override
-    public boolean peek() {
-        return columns != null && columns.moveTo(Objects.requireNonNull(found));
-    }
-
-    @Override
-    public Item skip() {
         Item stored = Objects.requireNonNull(found);
         found = null;
-        return stored;
-    }
-
-    @Override
-    public Item projected(Item stored) {
         return projection.apply(stored);
     }
 
@@ -145,10 +115,7 @@ final class PageEvaluation implements ColumnPage {
         Keyspace table = request.evaluation().fetchFrom();
         Item item = table == null ? entry : fetch(table, entry);
         Condition filter = request.evaluation().filter();
-        if (scannedCount == LONG_PAGE && filter != null) {
-            compiled = EncodedFilter.of(filter);
-        }
-        if (item != null && (compiled != null ? compiled.test(item) : filter == null || filter.test(item))) {
+        if (item != null && (filter == null || filter.test(item))) {
             count++;
             found = item;
         }

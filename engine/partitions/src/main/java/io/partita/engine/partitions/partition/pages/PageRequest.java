@@ -56,6 +56,11 @@ public record PageRequest(
         return read;
     }
 
+    /** The same request for fewer entries. */
+    public PageRequest upTo(int entries) {
+        return new PageRequest(keyspace, ranges, descending, evaluation, new Bounds(entries, bounds.bytes));
+    }
+
     /** The request for the stored items, after the reducer has declined. */
     PageRequest unreduced() {
         return new PageRequest(

@@ -1,8 +1,10 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.column.BatchArrays;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.catalog.Catalog;
@@ -16,14 +18,22 @@ import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.guards.IndexedValue;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a replica has committed, or a view of it. Safe for any number of threads. */
 public final class PartitionReader {
+    /** From so many entries on, a page is reduced on columns. Tests lower it. */
+    private static final int LONG_PAGE = Integer.getInteger("partita.longPage", 128);
+
+    /** Whole items that columns have selected are looked up. That pays if the first entries have given no more results than these. */
+    private static final int FEW_RESULTS = 24;
+
     private final OrderedReads store;
     private final Supplier<IndexedGuards> guards;
     private final Supplier<Catalog> catalog;
@@ -71,16 +81,67 @@ public final class PartitionReader {
         if (range.isEmpty()) {
             return new PartialPage(List.of(), 0, 0, 0, List.of(), null);
         }
-        PartialPage page;
-        try (OrderedStore.Entries entries = entries(range, request.descending())) {
-            page = new PageEvaluation(request, entries, conversion(request), this::get).page();
+        PartialPage page = null;
+        if (request.evaluation().reducer() != null && request.bounds().entries() > LONG_PAGE) {
+            page = onRows(request.upTo(LONG_PAGE));
+            if (page == null) {
+                return read(request.unreduced());
+            }
+            boolean isLong = page.lastKey() != null && page.scannedCount() == LONG_PAGE;
+            boolean suits =
+                    !request.evaluation().projection().isAll() || page.items().size() <= FEW_RESULTS;
+            page = !isLong ? page : suits ? onColumns(request) : null;
+        } else if (countsScan(request)) {
+            page = onColumns(request);
         }
+        page = page == null ? onRows(request) : page;
         return page == null ? read(request.unreduced()) : page;
     }
 
+    private static boolean countsScan(PageRequest request) {
+        return request.evaluation().countOnly()
+                && request.evaluation().filter() != null
+                && request.bounds().entries() > LONG_PAGE
+                && !request.range().isOfOneHash();
+    }
+
+    /** Returns null if the reducer declines. */
+    private @Nullable PartialPage onRows(PageRequest request) {
+        try (OrderedStore.Entries entries = entries(request.range(), request.descending())) {
+            return new PageEvaluation(request, entries, conversion(request, catalog.get()), this::get).page();
+        }
+    }
+
+    /** Returns null if the page has to be evaluated on rows. */
+    private @Nullable PartialPage onColumns(PageRequest request) {
+        List<Path> asked = ChunkPage.columns(request);
+        if (asked == null) {
+            return null;
+        }
+        List<Path> paths = ChunkPage.withFilter(asked, request);
+        try (OrderedStore.State frozen = store instanceof OrderedStore changing ? changing.freeze() : null;
+                BatchArrays arrays = BatchArrays.open()) {
+            Catalog now = catalog.get();
+            UnaryOperator<Item> conversion = conversion(request, now);
+            if (guards.get().valueOf(request.range()) != null) {
+                return null;
+            }
+            ChunkShape shape = conversion == null
+                    ? new ChunkShape(paths, 0, UnaryOperator.identity())
+                    : new ChunkShape(
+                            paths,
+                            Objects.requireNonNull(now.place(request.range().from()))
+                                    .table()
+                                    .conversions()
+                                    .generation(),
+                            conversion);
+            return new ChunkPage(request, frozen == null ? store : frozen, asked, shape, arrays).page();
+        }
+    }
+
     /** What makes the stored entries of a page those of today, or null if they are. */
-    private @Nullable UnaryOperator<Item> conversion(PageRequest request) {
-        PartitionPlace place = catalog.get().place(request.range().from());
+    private static @Nullable UnaryOperator<Item> conversion(PageRequest request, Catalog catalog) {
+        PartitionPlace place = catalog.place(request.range().from());
         if (place == null) {
             return null;
         }
@@ -128,7 +189,9 @@ public final class PartitionReader {
         try (OrderedStore.State frozen = store instanceof OrderedStore changing ? changing.freeze() : null) {
             OrderedReads state = frozen == null ? store : frozen;
             return BucketMerge.page(
-                    request, conversion(request), () -> state.lazyRanges(from, to, request.descending()));
+                    request,
+                    conversion(request, catalog.get()),
+                    () -> state.lazyRanges(from, to, request.descending()));
         }
     }
 }

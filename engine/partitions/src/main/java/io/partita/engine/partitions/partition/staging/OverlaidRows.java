@@ -4,6 +4,8 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.chunk.ChunkRows;
+import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -50,6 +52,12 @@ public final class OverlaidRows implements OrderedReads {
     public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
         return new Merge(
                 below.cachedRange(from, to), changes.subMap(from, to).values().iterator(), 1);
+    }
+
+    @Override
+    public ChunkRows chunk(byte[] from, byte[] to, ChunkShape shape) {
+        ChunkRows rows = below.chunk(from, to, shape);
+        return rows.after(changes.subMap(from, rows.end()).values());
     }
 
     /** How many more rows a range has than in the state below. */

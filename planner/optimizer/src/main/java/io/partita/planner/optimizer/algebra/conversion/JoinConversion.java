@@ -4,6 +4,7 @@ import io.partita.planner.optimizer.algebra.conversion.JoinCondition.Equality;
 import io.partita.planner.plans.JoinKind;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.plans.RowTree;
+import io.partita.planner.plans.path.AccessPath;
 import io.partita.planner.plans.path.Cardinality;
 import io.partita.planner.plans.path.Estimate;
 import io.partita.planner.values.expression.Scalar;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * holding one of them.
  */
 final class JoinConversion {
+    /** A join that narrows its right side is taken to hold so many rows for each left one. */
+    private static final double NARROWING = 2;
+
     private final LeafAccess leaves;
     private final LookedUpSubtrees subtrees;
 
@@ -172,6 +176,11 @@ final class JoinConversion {
                 ? Math.max(Math.min(1, left.rows()), left.rows() * condition.share(kind, 1))
                 : condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
         double rows = Objects.requireNonNullElse(expected, guess);
+        boolean narrowsRight = kind != JoinKind.INNER
+                && kind != JoinKind.FULL
+                && !condition.equalities().isEmpty()
+                && leaves.heldUnits(other.rows() - NARROWING * one.rows()) > 0
+                && isScan(right.node());
         RowNode node = new RowNode.HashJoin(
                 kind,
                 left.node(),
@@ -180,8 +189,24 @@ final class JoinConversion {
                 rightWidth,
                 condition.keys(left.fields(), right.fields()),
                 further(condition, leftWidth + rightWidth),
-                rows / Math.max(1, left.rows()));
-        return joined(kind, node, leftWidth, rightWidth, rows, one.units() + other.units());
+                rows / Math.max(1, left.rows()),
+                narrowsRight);
+        return joined(
+                kind,
+                node,
+                leftWidth,
+                rightWidth,
+                rows,
+                one.units() + other.units() + leaves.heldUnits(narrowsRight ? NARROWING * one.rows() : other.rows()));
+    }
+
+    private static boolean isScan(RowNode node) {
+        if (node instanceof RowNode.Compute compute) {
+            return isScan(compute.input());
+        } else if (node instanceof RowNode.Aggregate groups) {
+            return isScan(groups.input());
+        }
+        return node instanceof RowNode.Access leaf && leaf.access().path() instanceof AccessPath.SegmentedScan;
     }
 
     private static @Nullable Scalar further(JoinCondition condition, int width) {

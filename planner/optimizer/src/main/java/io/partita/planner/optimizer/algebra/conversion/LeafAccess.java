@@ -67,6 +67,17 @@ public final class LeafAccess {
     /** An item that qualifies also has to be decoded and joined. */
     private static final double SCANNED_ROWS_OF_A_LOOKUP = 5;
 
+    /** Beyond so many units, the plan is that of a report. Its scan of cached columns takes the time of so many times fewer lookups. */
+    private static final double SHORT_UNITS = 500;
+
+    private static final double GAIN_OF_COLUMNS = 16;
+
+    /** The columns that reports read of a table of this size fit into the default cache. */
+    private static final long CACHED_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    /** Beyond the first rows, a row that a join holds takes this share of the time of a lookup. */
+    private static final double HELD_ROW_UNITS = 0.1;
+
     private final Estimator estimator;
     private final SessionOptions options;
     private final boolean repeated;
@@ -187,7 +198,25 @@ public final class LeafAccess {
                 || (policy == ScanPolicy.REJECT
                         && ScanCost.of(scan, source.table(), options.consistentReads())
                                 .exceeds(options.scanLimitUnits()));
+        if ((policy == ScanPolicy.ALLOW || policy == ScanPolicy.AUTO) && units > SHORT_UNITS && isOnColumns(scan)) {
+            units = SHORT_UNITS + (units - SHORT_UNITS) / GAIN_OF_COLUMNS;
+        }
         return (counted ? Math.max(units, leastUnits(scan)) : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
+    }
+
+    /** Nobody pays for the units of such a scan, so only its time counts. */
+    private boolean isOnColumns(AccessPath.SegmentedScan scan) {
+        return estimator.hasColumns()
+                && options.scansFreely()
+                && !repeated
+                && !scan.fetchesItems()
+                && scan.table().definition().settings().throughput() == null
+                && scan.table().description().size().bytes() <= CACHED_BYTES;
+    }
+
+    /** What it weighs that a hash join holds rows. That counts only where scans weigh as little as their time. */
+    double heldUnits(double rows) {
+        return estimator.hasColumns() && options.scansFreely() ? HELD_ROW_UNITS * Math.max(0, rows - SHORT_SCAN) : 0;
     }
 
     /**

@@ -268,12 +268,20 @@ public final class Aggregation {
         if (takesSeveral) {
             return together(row);
         }
-        AttributeValue value = operand.evaluate(row, arguments);
+        AttributeValue value = counted(operand.evaluate(row, arguments));
+        return hasOwnSeparators && value != null
+                ? AttributeValue.of(List.of(AttributeValue.of(separator(row)), value))
+                : value;
+    }
+
+    /** What the function sees of the value of its operand; null if that does not count. */
+    @Nullable
+    AttributeValue counted(@Nullable AttributeValue value) {
         if (value == null || value == NullValue.NULL) {
             return countsNulls ? NullValue.NULL : null;
         }
-        requireType(operand, value);
-        return hasOwnSeparators ? AttributeValue.of(List.of(AttributeValue.of(separator(row)), value)) : value;
+        requireType(Objects.requireNonNull(operand), value);
+        return value;
     }
 
     private void requireType(Scalar of, AttributeValue value) {

@@ -52,8 +52,7 @@ final class GroupTable implements Cursor<Row> {
     GroupTable(GroupKeys keys, List<Aggregation> aggregations, Execution execution, int level) {
         this.keys = keys;
         this.aggregations = aggregations.toArray(Aggregation[]::new);
-        this.memory = MemoryBound.spilling(
-                execution, "to group them", "group by fewer columns or by values that repeat, or add a condition");
+        this.memory = memory(execution);
         this.accumulatorBytes = HeapSize.references(aggregations.size())
                 + 24
                 + aggregations.stream().mapToLong(Aggregation::accumulatorBytes).sum();
@@ -68,6 +67,11 @@ final class GroupTable implements Cursor<Row> {
         }
     }
 
+    static MemoryBound memory(Execution execution) {
+        return MemoryBound.spilling(
+                execution, "to group them", "group by fewer columns or by values that repeat, or add a condition");
+    }
+
     private OpenGroup start(TupleKey sought) {
         memory.add(sought.heapBytes() + accumulatorBytes);
         OpenGroup group = new OpenGroup(groups.size(), new Accumulator[aggregations.length]);
@@ -76,11 +80,6 @@ final class GroupTable implements Cursor<Row> {
         }
         groups.put(sought.copy(), group);
         return group;
-    }
-
-    /** Takes a row of a table with one grouping set, however full the memory is, and returns the accumulators of its group. */
-    Accumulator[] addInMemory(Row row) {
-        return Objects.requireNonNull(add(0, row)).accumulators;
     }
 
     /** Takes a row, however full the memory is. */
@@ -111,7 +110,7 @@ final class GroupTable implements Cursor<Row> {
         }
     }
 
-    private @Nullable OpenGroup add(int set, Row row) {
+    private void add(int set, Row row) {
         OpenGroup group = whole != null ? whole : groups.get(keys.fill(key, set, row));
         if (group == null && types != null) {
             types.checkKey(key, twin -> late != null || groups.containsKey(twin));
@@ -121,7 +120,7 @@ final class GroupTable implements Cursor<Row> {
                 overflow.add(key, new Tuple(AttributeValue.of(set)));
             }
             overflow.add(key, row);
-            return null;
+            return;
         } else if (group == null) {
             group = start(key);
         }
@@ -132,7 +131,6 @@ final class GroupTable implements Cursor<Row> {
                 aggregations[i].add(group.accumulators[i], row);
             }
         }
-        return group;
     }
 
     /** For each group a tuple of its keys, and then the states of its accumulators. Nothing may have overflown. */

@@ -35,15 +35,13 @@ public final class Grouping {
      * @param firstState the column of the state of the first call
      */
     public static Cursor<Row> merge(
-            RowNode.Aggregate node,
-            List<Scalar> keys,
-            int firstState,
-            Supplier<Cursor<Row>> states,
-            ReadContext context) {
-        List<Aggregation> aggregations = IntStream.range(0, node.calls().size())
-                .mapToObj(i -> new Aggregation(node.calls().get(i), context.arguments(), firstState + i))
-                .toList();
-        return grouped(GroupKeys.of(keys, node.sets(), context.arguments()), aggregations, states, context);
+            RowNode.Aggregate node, List<Scalar> keys, int firstState, Cursor<Row> states, ReadContext context) {
+        try (states) {
+            List<Aggregation> aggregations = IntStream.range(0, node.calls().size())
+                    .mapToObj(i -> new Aggregation(node.calls().get(i), context.arguments(), firstState + i))
+                    .toList();
+            return grouped(GroupKeys.of(keys, node.sets(), context.arguments()), aggregations, () -> states, context);
+        }
     }
 
     private static Cursor<Row> grouped(

@@ -1,15 +1,12 @@
 package io.partita.planner.queries.operator.grouping;
 
 import io.partita.planner.plans.AggregateCall;
-import io.partita.planner.queries.batch.BatchExpressions;
-import io.partita.planner.queries.batch.BatchSummary;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.row.Tuple;
 import io.partita.planner.values.session.Execution;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates a part of the rows of a GROUP BY. {@link Grouping#merge} makes the groups of the states of all parts. For
@@ -17,14 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartialGroups {
     private final GroupTable table;
-    private final List<Scalar> keys;
-    private final List<AggregateCall> calls;
-    private @Nullable BatchGroups batches;
 
     /** @param memory counts what the groups hold; the caller ends the part before that is too much */
     public PartialGroups(List<Scalar> keys, List<AggregateCall> calls, Arguments arguments, Execution memory) {
-        this.keys = keys;
-        this.calls = calls;
+
         this.table = new GroupTable(
                 GroupKeys.of(keys, List.of(), arguments),
                 calls.stream().map(call -> new Aggregation(call, arguments)).toList(),
@@ -38,23 +31,12 @@ public final class PartialGroups {
     }
 
     public void add(Row row) {
-        Accumulator[] group = table.addInMemory(row);
-        if (batches != null) {
-            batches.learn(group);
-        }
-    }
-
-    /** Returns what takes rows without decoding them, or null. */
-    public @Nullable BatchSummary overBatches(BatchExpressions expressions) {
-        batches = BatchGroups.of(keys, calls, expressions);
-        return batches;
+        table.add(row);
     }
 
     /** A tuple for each group, in the order of their first rows: its keys, and then the state of each call. */
     public List<Tuple> states() {
-        if (batches != null) {
-            batches.flush();
-        }
+
         return table.states();
     }
 }

@@ -20,17 +20,6 @@ public final class HashJoin implements Cursor<Row> {
 
     private record WaitingPart(JoinPass pass, int part) {}
 
-    /** Opens the left side of a join. */
-    public interface LeftSide {
-
-        /**
-         * Opens its rows.
-         *
-         * @param partners makes the keys without which a row may be left out, or gives null if none may
-         */
-        Cursor<Row> open(Supplier<@Nullable PartnerKeys> partners);
-    }
-
     private HashJoin(JoinPass first) {
         this.pass = first;
     }
@@ -41,28 +30,17 @@ public final class HashJoin implements Cursor<Row> {
      * @param right opens the right side
      */
     public static Cursor<Row> open(
-            RowNode.HashJoin join, LeftSide left, Supplier<Cursor<Row>> right, ReadContext context) {
-        JoinPass first = new JoinPass(
-                JoinSides.of(
-                        join.kind(),
-                        new JoinSides.Width(join.leftWidth(), join.rightWidth()),
-                        join.keys(),
-                        join.condition(),
-                        context.arguments()),
-                MemoryBound.spilling(
-                        context.execution(),
-                        "to join them",
-                        "put the smaller side to the right, or join on a key of it"),
-                0);
-        return open(first, () -> left.open(() -> first.partners(join.keys())), right);
+            RowNode.HashJoin join, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, ReadContext context) {
+        return open(JoinSides.of(join, context.arguments()), left, right, memory(context));
+    }
+
+    static MemoryBound memory(ReadContext context) {
+        return MemoryBound.spilling(
+                context.execution(), "to join them", "put the smaller side to the right, or join on a key of it");
     }
 
     static HashJoin open(JoinSides sides, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, MemoryBound memory) {
-        return open(new JoinPass(sides, memory, 0), left, right);
-    }
-
-    private static HashJoin open(JoinPass first, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right) {
-        HashJoin join = new HashJoin(first);
+        HashJoin join = new HashJoin(new JoinPass(sides, memory, 0));
         try {
             join.pass.open(left, right);
             return join;

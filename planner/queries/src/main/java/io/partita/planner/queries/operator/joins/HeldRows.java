@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The right rows of a join in memory, by their keys; rows of one key in the order in which they came. */
@@ -106,10 +105,6 @@ final class HeldRows {
     Held first(TupleKey key) {
         Chain chain = byKey.get(key);
         return chain == null ? null : chain.first;
-    }
-
-    Set<TupleKey> keys() {
-        return byKey.keySet();
     }
 
     /** Frees all rows. No more can be added. */

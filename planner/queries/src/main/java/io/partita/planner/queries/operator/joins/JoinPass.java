@@ -1,7 +1,6 @@
 package io.partita.planner.queries.operator.joins;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.plans.JoinKey;
 import io.partita.planner.plans.JoinKind;
 import io.partita.planner.queries.access.Cursor;
 import io.partita.planner.queries.memory.MemoryBound;
@@ -57,12 +56,6 @@ final class JoinPass implements Cursor<Row> {
         }
         laterRight.flush();
         left = right.isEmpty() && sides.needsRight() ? Cursor.empty() : leftRows.get();
-    }
-
-    /** The keys that a left row needs to be of any use, or null if all left rows may be. The right side has been read. */
-    @Nullable
-    PartnerKeys partners(List<JoinKey> columns) {
-        return sides.needsRight() && holdsAllRightRows() ? PartnerKeys.of(columns, right.keys()) : null;
     }
 
     boolean holdsAllRightRows() {

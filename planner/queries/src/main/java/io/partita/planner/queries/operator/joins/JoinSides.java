@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.planner.plans.JoinKey;
 import io.partita.planner.plans.JoinKind;
+import io.partita.planner.plans.RowNode;
 import io.partita.planner.queries.operator.tuples.Columns;
 import io.partita.planner.queries.operator.tuples.TupleKey;
 import io.partita.planner.values.expression.Arguments;
@@ -49,6 +50,11 @@ final class JoinSides {
     static JoinSides of(
             JoinKind kind, Width width, List<JoinKey> keys, @Nullable Scalar condition, Arguments arguments) {
         return new JoinSides(kind, width, keys, condition, arguments);
+    }
+
+    static JoinSides of(RowNode.HashJoin join, Arguments arguments) {
+        return of(
+                join.kind(), new Width(join.leftWidth(), join.rightWidth()), join.keys(), join.condition(), arguments);
     }
 
     JoinKind kind() {

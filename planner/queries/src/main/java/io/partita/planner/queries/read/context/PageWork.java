@@ -14,9 +14,6 @@ public interface PageWork {
     @Nullable
     Reducer reducer();
 
-    /** Whether each page makes its own groups, so that fewer pages leave fewer groups to make and merge. */
-    boolean makesGroups();
-
     /** The results of a page that holds those of the reducer, stored items, or both. */
     List<Item> finish(List<Item> page);
 }

@@ -1,0 +1,83 @@
+package io.partita.engine.storage.chunk;
+
+import io.partita.engine.api.column.PackedCodes;
+import io.partita.engine.api.column.PackedColumn;
+import io.partita.engine.api.column.RowBatch;
+import io.partita.engine.api.encoding.EncodedValues;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.storage.OrderedReads;
+import io.partita.engine.storage.OrderedStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/** All items of a range in one state: their keys, their sizes, and some columns. Immutable. */
+final class Chunk {
+
+    /** Of the stored items. */
+    private static final int MOST_BYTES = 1 << 20;
+
+    private static final int OVERHEAD_BYTES = 512;
+
+    final byte[] from;
+    final byte[] to;
+    final ChunkKeys keys;
+    final PackedCodes sizes;
+    final long itemBytes;
+    final int generation;
+    final Map<Path, PackedColumn> columns;
+
+    private Chunk(byte[] from, byte[] to, List<byte[]> keys, List<Item> items, ChunkShape shape) {
+        long[] each = items.stream().mapToLong(Item::sizeBytes).toArray();
+        this.from = from;
+        this.to = to;
+        this.keys = new ChunkKeys(keys);
+        this.sizes = new PackedCodes(each);
+        this.itemBytes = LongStream.of(each).sum();
+        this.generation = shape.generation();
+        this.columns = new HashMap<>();
+        List<EncodedValues> values = EncodedValues.of(items, shape.paths());
+        for (int i = 0; i < values.size(); i++) {
+            columns.put(shape.paths().get(i), PackedColumn.of(values.get(i)));
+        }
+    }
+
+    /** The first chunk of a range that has an end. */
+    static Chunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape) {
+        List<byte[]> keys = new ArrayList<>();
+        List<Item> items = new ArrayList<>();
+        long bytes = 0;
+        try (OrderedStore.Entries entries = state.range(from, to, false)) {
+            while (entries.next()) {
+                if (items.size() == RowBatch.ROWS || bytes >= MOST_BYTES) {
+                    return new Chunk(from, entries.key(), keys, items, shape);
+                }
+                byte[] stored = entries.value();
+                bytes += stored.length;
+                keys.add(entries.key());
+                items.add(shape.item(stored));
+            }
+        }
+        return new Chunk(from, to, keys, items, shape);
+    }
+
+    /** Takes the other columns of a chunk of the same items, before any other thread sees this one. */
+    void adopt(Chunk other) {
+        other.columns.forEach(columns::putIfAbsent);
+    }
+
+    boolean has(ChunkShape shape) {
+        return generation == shape.generation() && columns.keySet().containsAll(shape.paths());
+    }
+
+    long heapBytes() {
+        long bytes = OVERHEAD_BYTES + keys.heapBytes() + sizes.heapBytes();
+        for (PackedColumn column : columns.values()) {
+            bytes += column.heapBytes();
+        }
+        return bytes;
+    }
+}
