@@ -46,6 +46,8 @@
     <module>tools-integration/flyway</module>
     <module>tools-integration/hibernate</module>
     <module>tools-integration/liquibase</module>
+    <module>tools-integration/openjpa</module>
+    <module>tools-integration/spark</module>
     <module>tools-integration/spring</module>
     <module>jdbc-bundle</module>
     <module>tools-integration/workbench</module>
@@ -169,12 +171,14 @@
     <flyway.version>11.7.2</flyway.version>
     <flyway-current.version>13.15.0</flyway-current.version>
     <liquibase.version>4.33.0</liquibase.version>
+    <openjpa.version>4.3.0</openjpa.version>
     <dbunit.version>3.6.0</dbunit.version>
     <jasperreports.version>7.0.6</jasperreports.version>
     <mybatis.version>3.6.0</mybatis.version>
     <mybatis-migrations.version>3.5.0</mybatis-migrations.version>
     <eclipselink.version>4.0.9</eclipselink.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <scala.version>2.13.18</scala.version>
     <spark.version>4.3.0</spark.version>
 
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
@@ -996,7 +1000,6 @@
       <!-- Adapters, examples and tests that download large tools. -->
       <id>tools</id>
       <modules>
-        <module>tools-integration/spark</module>
         <module>examples/frameworks</module>
         <module>examples/spark</module>
       </modules>

@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- The first four only order the build. The archive and its tests take the files that these modules write. -->
+    <!-- The first five only order the build. The archive and its tests take the files that these modules write. -->
     <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-shell</artifactId>
@@ -49,6 +49,19 @@
     <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-dbunit</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-spark</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-openjpa</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-spring</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -378,6 +383,7 @@
                     <exclude>io/partita/tools/**</exclude>
                     <exclude>META-INF/spring.factories</exclude>
                     <exclude>META-INF/services/liquibase.*</exclude>
+                    <exclude>META-INF/services/org.apache.openjpa.*</exclude>
                     <exclude>META-INF/services/org.flywaydb.*</exclude>
                     <exclude>META-INF/services/org.hibernate.*</exclude>
                   </excludes>

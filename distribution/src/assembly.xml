@@ -53,6 +53,17 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../tools-integration/spark/target/partita-spark-${project.version}.jar</source>
+      <outputDirectory>maven/io/partita/partita-spark/${project.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../tools-integration/spark/pom.xml</source>
+      <outputDirectory>maven/io/partita/partita-spark/${project.version}</outputDirectory>
+      <destName>partita-spark-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../tools-integration/flyway/target/partita-flyway-${project.version}.jar</source>
       <outputDirectory>maven/io/partita/partita-flyway/${project.version}</outputDirectory>
       <fileMode>0644</fileMode>

@@ -16,6 +16,7 @@ import io.partita.jdbc.value.StreamedValues;
 import io.partita.jdbc.value.TargetType;
 import io.partita.jdbc.value.TemporalReading;
 import io.partita.jdbc.value.TypedReading;
+import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import java.io.ByteArrayInputStream;
@@ -45,6 +46,7 @@ import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The getters and updaters of a result set, by number and by label, and the refusals of the types that a store lacks. */
@@ -202,6 +204,10 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
             return getArray(column);
         } else if (columns().mapping().hasJsonText() && columns().get(column).type() == SqlType.JSON) {
             return getString(column);
+        } else if (columns().get(column).form().equals(ValueForm.UUID)
+                && value instanceof AttributeValue.StringValue text
+                && TypedText.isCanonicalUuid(text.value())) {
+            return UUID.fromString(text.value());
         }
         try {
             return columns().mapping().nativeDocuments() && !isScalar(value)

@@ -17,6 +17,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,36 @@ class StoreMetaDataTest {
         assertThat(values(metaData.getColumns(null, null, "%", "%"), "TABLE_NAME"))
                 .contains("Order-Items")
                 .doesNotContain("totals", "counts");
+    }
+
+    @Test
+    void findsASqlTableInTheCaseToWhichAProgramFoldsNames() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE Dept (Id INT PRIMARY KEY)");
+        }
+        for (String name : List.of("Dept", "DEPT", "dept", "DE%")) {
+            assertThat(values(metaData.getColumns(null, null, name, "ID"), "TABLE_NAME"))
+                    .as(name)
+                    .containsExactly("Dept");
+        }
+    }
+
+    @Test
+    void aUuidIsReadAsOne() throws SQLException {
+        UUID id = UUID.fromString("0f8fad5b-d9cb-469f-a165-70867728950e");
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE badges (id UUID PRIMARY KEY, other UUID)");
+            statement.execute("INSERT INTO badges VALUES ('" + id + "', NULL)");
+            for (String query : List.of("SELECT * FROM badges", "SELECT COALESCE(other, id), other FROM badges")) {
+                try (ResultSet rows = statement.executeQuery(query)) {
+                    assertThat(rows.next()).isTrue();
+                    assertThat(rows.getObject(1)).as(query).isEqualTo(id);
+                    assertThat(rows.getString(1)).isEqualTo(id.toString());
+                    assertThat(rows.getObject(2)).isNull();
+                    assertThat(rows.getMetaData().getColumnClassName(1)).isEqualTo(UUID.class.getName());
+                }
+            }
+        }
     }
 
     @Test

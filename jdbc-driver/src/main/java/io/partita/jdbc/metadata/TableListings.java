@@ -164,7 +164,8 @@ public final class TableListings {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
-            if (names.matches(column.name()) || matchesFolded(names, column.name())) {
+            if (names.matches(column.name())
+                    || (column.origin() != Column.Origin.SAMPLED && matchesFolded(names, column.name()))) {
                 rows.add(column(table, column, declarations, i + 1));
             }
         }
@@ -286,9 +287,9 @@ public final class TableListings {
                 .filter(view -> names.matches(view.name()) || (matchesFolded(names, view.name()) && ignoresCase(view)));
     }
 
-    /** Another dialect has stored names as they were written, and a program for PostgreSQL looks for them in lower case. */
-    private boolean matchesFolded(SearchPattern names, String name) {
-        return product.foldsNames() && names.matches(name.toLowerCase(Locale.ROOT));
+    /** Names are stored as they were written, and programs look for them in the case to which their usual database folds them. */
+    private static boolean matchesFolded(SearchPattern names, String name) {
+        return names.matches(name.toLowerCase(Locale.ROOT)) || names.matches(name.toUpperCase(Locale.ROOT));
     }
 
     private static boolean ignoresCase(Named named) {

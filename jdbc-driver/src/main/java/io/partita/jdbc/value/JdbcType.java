@@ -14,6 +14,7 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * What JDBC's metadata says of a type of the language.
@@ -84,9 +85,11 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
                         mapping);
     }
 
-    /** The type with what only the form of its values says: the name of an enum, or that the text is padded. */
+    /** The type with what only the form of its values says: the name of an enum, or that the text is a UUID or padded. */
     public JdbcType inForm(ValueForm form, TypeMapping mapping) {
-        if (!mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
+        if (form.equals(ValueForm.UUID)) {
+            return new JdbcType(name, code, UUID.class, precision, scale, isIdentity);
+        } else if (!mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
             return this;
         } else if (form.enumType() != null) {
             return new JdbcType(

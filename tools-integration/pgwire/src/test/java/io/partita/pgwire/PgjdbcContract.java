@@ -472,6 +472,17 @@ abstract class PgjdbcContract {
     }
 
     @Test
+    void theCatalogHasTheTypeOidAndAPlanHasACost() throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT oid, typelem FROM pg_type WHERE typname = '_int4'")) {
+            assertThat(rows.next()).isTrue();
+            assertThat(List.of(rows.getMetaData().getColumnTypeName(1), rows.getObject(1), rows.getObject(2)))
+                    .containsExactly("oid", 1007L, 23L);
+        }
+        assertThat(run(connection, "EXPLAIN SELECT 1")).containsPattern("cost=0\\.00\\.\\.\\d+\\.\\d\\d");
+    }
+
+    @Test
     void aBinaryCopyHasTheBytesOfPostgresqlAndRefusesOthers() throws Exception {
         String header = "5047434f50590aff0d0a000000000000000000";
         String start = header + "00010000000400000007";

@@ -58,6 +58,8 @@ public record WireType(PostgresqlType base, boolean isArray) {
             return new WireType(PostgresqlType.VECTOR, false);
         } else if (column.form().equals(ValueForm.LETTER)) {
             return new WireType(PostgresqlType.CHAR, false);
+        } else if (column.form().equals(ValueForm.OID)) {
+            return new WireType(PostgresqlType.OID, false);
         } else if (element == null) {
             return type.isArray || (column.origin() == ValueOrigin.JSON_MEMBER && column.type() == SqlType.ANY)
                     ? JSONB

@@ -710,7 +710,11 @@ public final class PlanExecutor {
         List<String> lines = switch (plan.format()) {
             case JSON -> List.of(explanation.json());
             case XML -> List.of(explanation.xml());
-            case TEXT -> explanation.text().lines().toList();
+            case TEXT ->
+                (execution.options().has(Meaning.POSTGRESQL_METADATA) ? explanation.withCost(forecast) : explanation)
+                        .text()
+                        .lines()
+                        .toList();
         };
         return new ListedRows(
                 Plan.Explaining.COLUMNS,

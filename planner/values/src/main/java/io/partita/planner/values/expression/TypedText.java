@@ -85,7 +85,7 @@ public enum TypedText implements ScalarFunction {
     }
 
     /** Spares lookups by key the regular expression. */
-    private static boolean isCanonicalUuid(String text) {
+    public static boolean isCanonicalUuid(String text) {
         boolean matches = text.length() == UUID_FORM.length();
         for (int i = 0; matches && i < text.length(); i++) {
             char digit = text.charAt(i);

@@ -4,6 +4,7 @@ import io.partita.planner.plans.Plan;
 import io.partita.planner.statements.inspect.forecast.Forecast;
 import io.partita.planner.values.expression.Arguments;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** What EXPLAIN says of a plan: a tree of what it does, and what it did if it was executed. */
@@ -34,6 +35,13 @@ public final class PlanExplanation {
         return new Outline.Figures(
                 "total",
                 writes.value() == 0 ? List.of(reads) : reads.value() == 0 ? List.of(writes) : List.of(reads, writes));
+    }
+
+    /** The same with the total of units in its first line, where tools read the cost of a plan of PostgreSQL. */
+    public PlanExplanation withCost(Forecast forecast) {
+        double units = forecast.readUnits().expected() + forecast.writeUnits().expected();
+        String step = String.format(Locale.ROOT, "%s  (cost=0.00..%.2f)", outline.step(), units);
+        return new PlanExplanation(new Outline(step, outline.details(), outline.inputs()));
     }
 
     /** The same with lines of this name about the whole statement. */
