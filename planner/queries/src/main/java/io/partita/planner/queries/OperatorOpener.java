@@ -125,8 +125,9 @@ final class OperatorOpener {
             if (counts == null) {
                 return TableReader.count(access, context, demand);
             }
+            Cursor<Row> merged = MergedGroups.states(counts, context);
             long count = 0;
-            for (Row row = counts.next(); row != null; row = counts.next()) {
+            for (Row row = merged.next(); row != null; row = merged.next()) {
                 count += ((NumberValue) Objects.requireNonNull(((Tuple) row).value(0)))
                         .value()
                         .longValueExact();
@@ -164,12 +165,12 @@ final class OperatorOpener {
         if (early == null
                 || (early.isLeft() && reduced.takesJoins())
                 || !reduced.suitsAlone(early.large(), early.states(), all)) {
-            Cursor<Row> states = reduced.open(
-                    node.input(), new PagePlan.GroupStates(node.keys(), node.calls(), reduced.takesJoins()), all);
+            Cursor<Row> states = reduced.open(node.input(), new PagePlan.GroupStates(node.keys(), node.calls()), all);
             return states == null ? null : MergedGroups.open(node, states, context);
         }
         RowNode.HashJoin join = early.join();
-        Supplier<Cursor<Row>> large = () -> reduced.openAlone(early.large(), early.states(), all);
+        Supplier<Cursor<Row>> large =
+                () -> MergedGroups.states(reduced.openAlone(early.large(), early.states(), all), context);
         Supplier<Cursor<Row>> joined = early.isLeft()
                 ? () -> HashJoin.open(join, large, () -> open(join.right(), all), context)
                 : () -> HashJoin.open(join, () -> open(join.left(), all), large, context);

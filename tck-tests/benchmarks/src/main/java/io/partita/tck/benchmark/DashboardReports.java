@@ -89,11 +89,11 @@ record DashboardReports(Report report, Path directory) {
                 TpchTables.execute(theirs, List.of("CREATE VIEW app_trips AS SELECT * FROM trips", "VACUUM"));
                 compare("a SQL table", "trips", ours, theirs);
                 compare("an entity view, with times as text", "app_trips", ours, theirs);
+                onThreeNodes(ours);
                 besideWriters(
                         List.of(connect(port), peer.connect("")),
                         () -> compare("beside a writer", "trips", ours, theirs));
             }
-            onThreeNodes(ours);
         }
     }
 

@@ -67,8 +67,17 @@ public final class BatchArrays implements AutoCloseable {
         return new int[length];
     }
 
+    /** An array with any content, for a caller that sets each element that it reads. */
+    public static long[] unsetLongs(int length) {
+        return take(length, 0) instanceof long[] used ? used : new long[length];
+    }
+
+    public static int[] unsetInts(int length) {
+        return take(length, 1) instanceof int[] used ? used : new int[length];
+    }
+
     public static long[] copy(long[] codes) {
-        long[] copy = longs(codes.length);
+        long[] copy = unsetLongs(codes.length);
         System.arraycopy(codes, 0, copy, 0, codes.length);
         return copy;
     }
@@ -78,7 +87,7 @@ public final class BatchArrays implements AutoCloseable {
         if (length == all.length) {
             return all;
         }
-        int[] first = ints(length);
+        int[] first = unsetInts(length);
         System.arraycopy(all, 0, first, 0, length);
         return first;
     }

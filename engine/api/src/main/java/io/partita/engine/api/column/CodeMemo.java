@@ -34,7 +34,7 @@ public final class CodeMemo {
     /** @param ofRow computes the result for the value of a row */
     public long[] map(ValueVector vector, IntToLongFunction ofRow) {
         int[] places = places(vector);
-        long[] mapped = BatchArrays.longs(places.length);
+        long[] mapped = BatchArrays.unsetLongs(places.length);
         for (int row = 0; row < mapped.length; row++) {
             int place = places[row];
             long result = place < 0 ? UNKNOWN : results[place];
@@ -55,7 +55,7 @@ public final class CodeMemo {
         long[] codes = vector.codes();
         if (vector.coding() instanceof WordCoding words) {
             reserve(MARKS + words.size());
-            int[] places = BatchArrays.ints(codes.length);
+            int[] places = BatchArrays.unsetInts(codes.length);
             for (int row = 0; row < codes.length; row++) {
                 long code = codes[row];
                 places[row] = ValueVector.isCode(code)

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** Compares numbers with a number, or texts with a text. It leaves all other values open, NULL too. For one thread. */
 public final class ConstantComparison implements VectorKernel {
 
+    /** It lies beyond all codes, and its difference from one does not overflow. */
+    private static final long FAR = 1L << 62;
+
     private final VectorExpression operand;
     private final AttributeValue constant;
     private final byte @Nullable [] text;
@@ -55,16 +58,11 @@ public final class ConstantComparison implements VectorKernel {
                                             text,
                                             0,
                                             text.length))]);
-        } else if (!vector.coding().equals(coding)) {
-            coding = vector.coding();
-            firstEqual = coding.firstFrom(constant, false);
-            firstGreater = coding.firstFrom(constant, true);
-        }
-        if (firstEqual == ValueVector.OTHER) {
+        } else if (!follows(vector.coding())) {
             return null;
         }
         long[] codes = vector.codes();
-        long[] results = BatchArrays.longs(codes.length);
+        long[] results = BatchArrays.unsetLongs(codes.length);
         for (int row = 0; row < codes.length; row++) {
             // The signs of two differences give the order without a branch.
             long code = codes[row];
@@ -73,5 +71,37 @@ public final class ConstantComparison implements VectorKernel {
             results[row] = ValueVector.isCode(code) ? truths[order] : ValueVector.OTHER;
         }
         return new ValueVector(results, WordCoding.TRUTH);
+    }
+
+    /** Finds the constant among the codes of a coding, and returns whether they can be compared with it. */
+    private boolean follows(Coding next) {
+        if (!next.equals(coding)) {
+            coding = next;
+            firstEqual = next.firstFrom(constant, false);
+            firstGreater = next.firstFrom(constant, true);
+        }
+        return firstEqual != ValueVector.OTHER;
+    }
+
+    @Override
+    public int @Nullable [] trueRows(RowBatch batch) {
+        ValueVector vector = operand.of(batch);
+        if (truths[0] + truths[2] == 2 || vector.coding() instanceof ByteCoding || !follows(vector.coding())) {
+            return null;
+        }
+        long least = truths[0] == 1 ? -FAR : truths[1] == 1 ? firstEqual : firstGreater;
+        long greatest = truths[2] == 1 ? FAR : (truths[1] == 1 ? firstGreater : firstEqual) - 1;
+        long[] codes = vector.codes();
+        int[] rows = BatchArrays.unsetInts(codes.length);
+        int count = 0;
+        for (int row = 0; row < codes.length; row++) {
+            long code = codes[row];
+            if (!ValueVector.isCode(code)) {
+                return null;
+            }
+            rows[count] = row;
+            count += (int) (~((code - least) | (greatest - code)) >>> (Long.SIZE - 1));
+        }
+        return BatchArrays.first(rows, count);
     }
 }

@@ -12,7 +12,7 @@ public record Junction(List<VectorExpression> operands, long decisive) implement
 
     @Override
     public ValueVector of(RowBatch batch) {
-        long[] truths = BatchArrays.longs(batch.size());
+        long[] truths = BatchArrays.unsetLongs(batch.size());
         Arrays.fill(truths, 1 - decisive);
         int[] open = null;
         RowBatch rest = batch;

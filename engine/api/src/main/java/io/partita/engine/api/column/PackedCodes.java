@@ -62,7 +62,7 @@ public final class PackedCodes {
 
     /** @param rows null for all */
     public long[] unpack(int @Nullable [] rows) {
-        long[] codes = BatchArrays.longs(rows == null ? size : rows.length);
+        long[] codes = BatchArrays.unsetLongs(rows == null ? size : rows.length);
         if (bytes.length > 0) {
             for (int i = 0; i < codes.length; i++) {
                 codes[i] = base + (bytes[rows == null ? i : rows[i]] & 0xff);

@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.EncodedValues;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,8 @@ public final class PackedColumn implements ValueSource {
 
     /** A longer fraction would leave too few digits for the other numbers. */
     private static final int MOST_SCALE = 9;
+
+    private static final int USUAL_SCALE = 2;
 
     /** A decoded value takes about this much heap, and so many times its stored bytes if it is no text. */
     private static final int VALUE_BYTES = 72;
@@ -54,6 +57,20 @@ public final class PackedColumn implements ValueSource {
         return column == null
                 ? new PackedColumn(values, codes(values, row -> row), new ByteCoding(values), values.heapBytes())
                 : column;
+    }
+
+    /** A column of decoded values. Those of most keys and amounts need no detour through their bytes. */
+    public static PackedColumn of(List<@Nullable AttributeValue> values) {
+        NumberCoding coding = new NumberCoding(
+                values.get(0) instanceof NumberValue first && first.value().scale() > 0 ? USUAL_SCALE : 0);
+        long[] codes = new long[values.size()];
+        for (int row = 0; row < codes.length; row++) {
+            codes[row] = ValueVector.code(values.get(row), coding);
+            if (codes[row] == ValueVector.OTHER) {
+                return of(EncodedValues.of(values));
+            }
+        }
+        return new PackedColumn(EncodedValues.of(List.of()), codes, coding, 0);
     }
 
     private static long[] codes(EncodedValues values, IntToLongFunction ofKnown) {

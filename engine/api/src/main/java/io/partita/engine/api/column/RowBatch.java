@@ -67,7 +67,7 @@ public final class RowBatch {
     public RowBatch where(List<VectorExpression> predicates) {
         RowBatch rest = this;
         for (int i = 0; i < predicates.size() && rest.size > 0; i++) {
-            rest = rest.keep(ValueVector.rowsWith(predicates.get(i).of(rest).truths(), 1));
+            rest = rest.keep(predicates.get(i).trueRows(rest));
         }
         return rest;
     }
@@ -77,7 +77,7 @@ public final class RowBatch {
         if (all == null) {
             return places;
         }
-        int[] some = BatchArrays.ints(places.length);
+        int[] some = BatchArrays.unsetInts(places.length);
         for (int i = 0; i < places.length; i++) {
             some[i] = all[places[i]];
         }
@@ -85,7 +85,7 @@ public final class RowBatch {
     }
 
     public static int[] range(int from, int to) {
-        int[] numbers = BatchArrays.ints(to - from);
+        int[] numbers = BatchArrays.unsetInts(to - from);
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = from + i;
         }

@@ -36,7 +36,7 @@ public final class TextParts implements VectorKernel {
     /** The truths of a test of the texts among some values. All other rows are left open. */
     public static ValueVector ofTexts(ValueVector vector, EncodedValues values, IntToLongFunction test) {
         long[] codes = vector.codes();
-        long[] truths = BatchArrays.longs(codes.length);
+        long[] truths = BatchArrays.unsetLongs(codes.length);
         for (int row = 0; row < codes.length; row++) {
             boolean isText = ValueVector.isCode(codes[row]) && values.isText((int) codes[row]);
             truths[row] = isText ? test.applyAsLong((int) codes[row]) : ValueVector.OTHER;

@@ -80,7 +80,7 @@ public final class ValueVector implements ValueSource {
         if (rows == null) {
             return this;
         }
-        long[] some = BatchArrays.longs(rows.length);
+        long[] some = BatchArrays.unsetLongs(rows.length);
         for (int i = 0; i < rows.length; i++) {
             some[i] = codes[rows[i]];
         }
@@ -102,7 +102,7 @@ public final class ValueVector implements ValueSource {
         if (WordCoding.TRUTH.equals(coding)) {
             return codes;
         }
-        long[] truths = BatchArrays.longs(codes.length);
+        long[] truths = BatchArrays.unsetLongs(codes.length);
         Arrays.setAll(truths, row -> code(value(row), WordCoding.TRUTH));
         return truths;
     }
@@ -118,7 +118,7 @@ public final class ValueVector implements ValueSource {
 
     /** No branch depends on a row, so it is as fast where half of them qualify. */
     private static int[] rows(long[] codes, long code, int ifEqual) {
-        int[] rows = BatchArrays.ints(codes.length);
+        int[] rows = BatchArrays.unsetInts(codes.length);
         int count = 0;
         for (int row = 0; row < codes.length; row++) {
             long difference = codes[row] ^ code;

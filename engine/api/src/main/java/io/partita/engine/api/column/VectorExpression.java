@@ -60,6 +60,12 @@ public final class VectorExpression {
         return Objects.requireNonNull(lastVector);
     }
 
+    /** The rows of a batch for which it is true. */
+    public int[] trueRows(RowBatch batch) {
+        int[] rows = kernel.trueRows(batch);
+        return rows == null ? ValueVector.rowsWith(of(batch).truths(), 1) : rows;
+    }
+
     private static final class OpenRows {
 
         private final RowFunction function;

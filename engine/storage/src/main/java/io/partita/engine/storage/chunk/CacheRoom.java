@@ -53,6 +53,11 @@ public final class CacheRoom {
         return bytes.get() + more <= maxBytes;
     }
 
+    /** Whether more than half of it is free. */
+    boolean isAmple() {
+        return fits(maxBytes / 2);
+    }
+
     /** Removes old entries if that may help, and tells whether more bytes fit. The caller holds the lock of no cache. */
     public boolean makeRoom(long more) {
         if (!fits(more) && more <= maxBytes && clock.get() >= nextSweep) {

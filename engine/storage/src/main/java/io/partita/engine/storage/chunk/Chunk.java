@@ -6,13 +6,17 @@ import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.encoding.EncodedValues;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** All items of a range in one state: their keys, their sizes, and some columns. Immutable. */
 final class Chunk {
@@ -20,6 +24,8 @@ final class Chunk {
     /** Of the stored items. */
     private static final int MOST_BYTES = 1 << 20;
 
+    private static final int SHORT_BYTES = 32;
+    private static final int MOST_FURTHER = 24;
     private static final int OVERHEAD_BYTES = 512;
 
     final byte[] from;
@@ -30,7 +36,8 @@ final class Chunk {
     final int generation;
     final Map<Path, PackedColumn> columns;
 
-    private Chunk(byte[] from, byte[] to, List<byte[]> keys, List<Item> items, ChunkShape shape) {
+    private Chunk(
+            byte[] from, byte[] to, List<byte[]> keys, List<Item> items, ChunkShape shape, Predicate<Path> further) {
         long[] each = items.stream().mapToLong(Item::sizeBytes).toArray();
         this.from = from;
         this.to = to;
@@ -39,21 +46,39 @@ final class Chunk {
         this.itemBytes = LongStream.of(each).sum();
         this.generation = shape.generation();
         this.columns = new HashMap<>();
-        List<EncodedValues> values = EncodedValues.of(items, shape.paths());
+        List<Path> paths = Stream.concat(
+                        shape.paths().stream(), shortAttributes(items).filter(further))
+                .distinct()
+                .limit(ItemShape.MAX_NAMES)
+                .toList();
+        List<EncodedValues> values = EncodedValues.of(items, paths);
         for (int i = 0; i < values.size(); i++) {
-            columns.put(shape.paths().get(i), PackedColumn.of(values.get(i)));
+            columns.put(paths.get(i), PackedColumn.of(values.get(i)));
         }
     }
 
-    /** The first chunk of a range that has an end. */
-    static Chunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape) {
+    private static Stream<Path> shortAttributes(List<Item> items) {
+        return items.stream()
+                .limit(1)
+                .flatMap(item -> item.attributes().entrySet().stream())
+                .filter(attribute -> ItemSize.of(attribute.getValue()) <= SHORT_BYTES)
+                .map(attribute -> Path.of(attribute.getKey()))
+                .limit(MOST_FURTHER);
+    }
+
+    /**
+     * The first chunk of a range that has an end.
+     *
+     * @param further chooses more columns among the short attributes of its first item
+     */
+    static Chunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape, Predicate<Path> further) {
         List<byte[]> keys = new ArrayList<>();
         List<Item> items = new ArrayList<>();
         long bytes = 0;
         try (OrderedStore.Entries entries = state.range(from, to, false)) {
             while (entries.next()) {
                 if (items.size() == RowBatch.ROWS || bytes >= MOST_BYTES) {
-                    return new Chunk(from, entries.key(), keys, items, shape);
+                    return new Chunk(from, entries.key(), keys, items, shape, further);
                 }
                 byte[] stored = entries.value();
                 bytes += stored.length;
@@ -61,7 +86,7 @@ final class Chunk {
                 items.add(shape.item(stored));
             }
         }
-        return new Chunk(from, to, keys, items, shape);
+        return new Chunk(from, to, keys, items, shape, further);
     }
 
     /** Takes the other columns of a chunk of the same items, before any other thread sees this one. */

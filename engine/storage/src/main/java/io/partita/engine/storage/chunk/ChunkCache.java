@@ -109,7 +109,11 @@ public final class ChunkCache implements CacheRoom.Tenant {
         } else if (known != null) {
             paths.addAll(known.columns.keySet());
         }
-        Chunk chunk = Chunk.read(state, found.from, found.to, shape.with(List.copyOf(paths)));
+        // Where a second report wants other columns, a third one will too, and each would read all rows again.
+        boolean widens = known != null && !known.columns.keySet().containsAll(shape.paths()) && room.isAmple();
+        Set<Path> kept = isSame ? Objects.requireNonNull(known).columns.keySet() : Set.of();
+        Chunk chunk = Chunk.read(
+                state, found.from, found.to, shape.with(List.copyOf(paths)), path -> widens && !kept.contains(path));
         if (isSame) {
             // The same items end a chunk at the same key.
             chunk.adopt(known);

@@ -57,7 +57,7 @@ public final class ChunkRows {
 
     /** The first items of a range that has an end, without a cache. */
     public static ChunkRows read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape) {
-        return new ChunkRows(Chunk.read(state, from, to, shape), shape, from, to, List.of());
+        return new ChunkRows(Chunk.read(state, from, to, shape, path -> false), shape, from, to, List.of());
     }
 
     /** The same range after further puts and deletes. */

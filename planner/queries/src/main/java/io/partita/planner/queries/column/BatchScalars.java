@@ -48,6 +48,10 @@ public final class BatchScalars {
         return new BatchScalars(new PageItems(page), page.paths().size(), arguments, new VectorMemory());
     }
 
+    public static BatchScalars ofTuples(int columns, Arguments arguments) {
+        return new BatchScalars(null, columns, arguments, new VectorMemory());
+    }
+
     /** The same for tuples, within the same memory. */
     public BatchScalars ofTuples(int columns) {
         return new BatchScalars(null, columns, arguments, memory);

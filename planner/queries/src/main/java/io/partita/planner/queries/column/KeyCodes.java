@@ -67,7 +67,7 @@ public final class KeyCodes {
         }
         boolean areWhole = numbers.scale() == 0;
         long[] own = areWhole ? vector.codes() : FRACTION.codesOf(vector);
-        long[] codes = BatchArrays.longs(own.length);
+        long[] codes = BatchArrays.unsetLongs(own.length);
         for (int row = 0; row < own.length; row++) {
             long code = own[row];
             if (!ValueVector.isCode(code)) {

@@ -107,17 +107,8 @@ public record PagePlan(List<RowStep> steps, Summary summary) {
         public static final int MAX_COUNT = 5_000;
     }
 
-    /**
-     * A tuple for each group: its keys, and the states of the calls.
-     *
-     * @param takesTables whether one {@code PageGroups} may stand for all of them, as it can within a process
-     */
-    public record GroupStates(List<Scalar> keys, List<AggregateCall> calls, boolean takesTables) implements Summary {
-
-        public GroupStates(List<Scalar> keys, List<AggregateCall> calls) {
-            this(keys, calls, false);
-        }
-    }
+    /** A tuple for each group: its keys, and the states of the calls. One {@code PageGroups} may stand for all of them. */
+    public record GroupStates(List<Scalar> keys, List<AggregateCall> calls) implements Summary {}
 
     /** The columns of the tuples that are left, or -1 if items are left. */
     int width() {
@@ -159,7 +150,7 @@ public record PagePlan(List<RowStep> steps, Summary summary) {
                             call.filter() == null ? null : change.apply(call.filter()),
                             call.order()))
                     .toList();
-            return new PagePlan(changed, new GroupStates(all.apply(groups.keys), calls, groups.takesTables));
+            return new PagePlan(changed, new GroupStates(all.apply(groups.keys), calls));
         }
         return new PagePlan(changed, summary);
     }

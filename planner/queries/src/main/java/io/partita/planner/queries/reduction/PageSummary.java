@@ -52,7 +52,7 @@ final class PageSummary {
     /** Like the page that it stands for, what it counts is no part of the memory of the statement. */
     private final Execution memory = Execution.of(UNBOUNDED);
 
-    private final MemoryBound bound = new MemoryBound(memory, "for a page", "turn off pushDown");
+    private final MemoryBound bound = bound(memory);
     private final List<Item> rows = new ArrayList<>();
     private Runnable ending = () -> {};
     private long rowBytes;
@@ -94,9 +94,7 @@ final class PageSummary {
     private Consumer<RowBatch> ofBatches(BatchScalars scalars) {
         if (wanted instanceof PagePlan.GroupStates states) {
             VectorGroups groups = new VectorGroups(states.keys(), states.calls(), scalars, bound);
-            ending = states.takesTables()
-                    ? () -> rows.add(new PageGroups(groups))
-                    : () -> groups.states().forEach(state -> rows.add(item(state)));
+            ending = () -> rows.add(new PageGroups(groups));
             return groups::add;
         } else if (wanted instanceof PagePlan.FirstRows first) {
             return first(first, scalars.arguments()).overBatches(scalars);
@@ -133,6 +131,15 @@ final class PageSummary {
         bound.add(row instanceof Tuple ? HeapSize.of(row) : 0);
         rowBytes += item.sizeBytes() + 1;
         rows.add(item);
+    }
+
+    /** The groups that an item of a result stands for. */
+    static PageGroups groups(Item item, PagePlan.GroupStates states, Arguments arguments) {
+        return PageGroups.of(item, states.keys(), states.calls(), arguments, bound(Execution.of(UNBOUNDED)));
+    }
+
+    private static MemoryBound bound(Execution memory) {
+        return new MemoryBound(memory, "for a page", "turn off pushDown");
     }
 
     private Item item(Row row) {

@@ -199,7 +199,11 @@ final class ReducedRead implements PageWork {
             rows.addAll(result.rows());
         } else {
             ItemShape shape = PageResult.shape(plan.width());
-            result.rows().forEach(row -> rows.add(row instanceof PageGroups ? row : row.select(shape)));
+            result.rows()
+                    .forEach(row -> rows.add(
+                            plan.summary() instanceof PagePlan.GroupStates states && PageGroups.standsFor(row)
+                                    ? PageSummary.groups(row, states, context.arguments())
+                                    : row.select(shape)));
         }
     }
 }

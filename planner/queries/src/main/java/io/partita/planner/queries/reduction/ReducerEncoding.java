@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReducerEncoding implements ReducerProvider {
     /** It rises when the layout changes, or the meaning of a function in it. */
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private static final int MAX_SLOT = 1 << 16;
 

@@ -3,13 +3,16 @@ package io.partita.planner.queries.reduction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.column.BatchArrays;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.reduction.BatchPage;
 import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.queries.operator.grouping.Accumulator;
 import io.partita.planner.queries.operator.grouping.Aggregation;
+import io.partita.planner.queries.operator.grouping.PageGroups;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
@@ -33,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +67,9 @@ final class ColumnsAgreeTest {
         }
         MemoryBound memory = new MemoryBound(Execution.of(SessionOptions.DEFAULT), "", "");
         List<@Nullable AttributeValue> cells = new ArrayList<>();
-        for (Item row : result.rows()) {
+        for (Item row : result.rows().stream()
+                .flatMap(each -> travelled(each, plan, arguments))
+                .toList()) {
             for (int place = 0; place < plan.width(); place++) {
                 AttributeValue value = row.get(String.valueOf(place));
                 if (place >= groups.keys().size() && value != AttributeValue.nullValue()) {
@@ -77,6 +83,16 @@ final class ColumnsAgreeTest {
             }
         }
         return cells;
+    }
+
+    /** The tuples of states that another process gets of an item. */
+    private static Stream<Item> travelled(Item row, PagePlan plan, Arguments arguments) {
+        if (!PageGroups.standsFor(row)) {
+            return Stream.of(row);
+        }
+        Item received = ItemEncoding.decode(ItemEncoding.encode(row));
+        return PageSummary.groups(received, (PagePlan.GroupStates) plan.summary(), arguments).groups().states().stream()
+                .map(tuple -> new ShapedItem(PageResult.shape(plan.width()), tuple.values()));
     }
 
     /** Returns the counts and the rows, or nothing after an error. */
@@ -155,7 +171,7 @@ final class ColumnsAgreeTest {
         PageResult result = new PageRun(plan, new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC))
                 .run(new ListedBatches(items, List.of(Path.of("time")), 1_000, arrays), () -> true);
 
-        assertThat(result.rows()).hasSize(12);
+        assertThat(((PageGroups) result.rows().get(0)).groups().states()).hasSize(12);
         assertThat(calls).hasValue(12);
     }
 }

@@ -190,9 +190,13 @@ final class ChunkPage implements BatchPage {
         if (taken == 0 && chunk.size() <= mostEntries && chunk.bytes() < mostBytes) {
             entries = chunk.size();
             size = chunk.bytes();
-        }
-        for (; taken + entries < chunk.size() && entries < mostEntries && size < mostBytes; entries++) {
-            size += chunk.sizes()[taken + entries];
+        } else {
+            long[] sizes = chunk.sizes();
+            for (int most = Math.min(mostEntries, sizes.length - taken);
+                    entries < most && size < mostBytes;
+                    entries++) {
+                size += sizes[taken + entries];
+            }
         }
         taken += entries;
         scannedCount += entries;

@@ -179,7 +179,8 @@ final class JoinConversion {
         boolean narrowsRight = kind != JoinKind.INNER
                 && kind != JoinKind.FULL
                 && !condition.equalities().isEmpty()
-                && leaves.heldUnits(other.rows() - NARROWING * one.rows()) > 0
+                && leaves.heldUnits(other.rows()) > 0
+                && other.rows() > one.rows()
                 && isScan(right.node());
         RowNode node = new RowNode.HashJoin(
                 kind,
@@ -197,7 +198,10 @@ final class JoinConversion {
                 leftWidth,
                 rightWidth,
                 rows,
-                one.units() + other.units() + leaves.heldUnits(narrowsRight ? NARROWING * one.rows() : other.rows()));
+                one.units()
+                        + other.units()
+                        + leaves.heldUnits(
+                                narrowsRight ? Math.min(NARROWING * one.rows(), other.rows()) : other.rows()));
     }
 
     private static boolean isScan(RowNode node) {

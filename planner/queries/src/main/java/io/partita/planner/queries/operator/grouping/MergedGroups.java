@@ -42,6 +42,21 @@ public final class MergedGroups {
         }
     }
 
+    /** Fewer tuples of states for the same groups. It closes the cursor with its own. */
+    public static Cursor<Row> states(Cursor<Row> states, ReadContext context) {
+        MemoryBound memory = GroupTable.memory(context.execution());
+        try {
+            Row row = states.next();
+            VectorGroups all = hasRoom(memory, row) ? groupsOf(row) : null;
+            return tuples(all, all == null ? row : absorb(all, states, memory), states);
+        } catch (RuntimeException failure) {
+            states.close();
+            throw failure;
+        } finally {
+            memory.release();
+        }
+    }
+
     /** Returns the first row for which there is no room, or null. */
     private static @Nullable Row absorb(VectorGroups all, Cursor<Row> states, MemoryBound memory) {
         while (true) {
@@ -117,7 +132,7 @@ public final class MergedGroups {
 
             @Override
             public void close() {
-                // The caller closes the rest.
+                rest.close();
             }
         };
     }

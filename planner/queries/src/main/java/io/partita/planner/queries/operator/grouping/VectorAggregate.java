@@ -1,5 +1,6 @@
 package io.partita.planner.queries.operator.grouping;
 
+import com.google.common.base.Suppliers;
 import io.partita.engine.api.column.BatchArrays;
 import io.partita.engine.api.column.Coding;
 import io.partita.engine.api.column.KeyTable;
@@ -8,6 +9,8 @@ import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.column.ValueVector;
 import io.partita.engine.api.column.VectorExpression;
 import io.partita.engine.api.column.WordCoding;
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
@@ -18,13 +21,17 @@ import io.partita.planner.queries.column.KeyCodes;
 import io.partita.planner.queries.memory.HeapSize;
 import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.values.aggregate.AggregateFunction;
+import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.row.Row;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +45,12 @@ final class VectorAggregate {
     private final Aggregation aggregation;
     private final BatchScalars scalars;
     private final MemoryBound memory;
-    private final @Nullable VectorExpression filter;
-    private final @Nullable VectorExpression operand;
+    /** These three are made for the first batch, which groups that are only merged never get. */
+    private final @Nullable Supplier<VectorExpression> filter;
+
+    private final @Nullable Supplier<VectorExpression> operand;
+    private final Supplier<Function<RowBatch, long[][]>> valueCodes;
+
     private final boolean isExtreme;
 
     /** The pairs of a group and a value that were seen, for a function to which repetitions mean nothing. */
@@ -48,7 +59,6 @@ final class VectorAggregate {
     private final boolean hasKeys;
 
     private final KeyCodes keyCodes = new KeyCodes();
-    private final Function<RowBatch, long[][]> valueCodes;
 
     /** Those pairs, in their order. The accumulators get them at the end. */
     private final List<Seen> distinct = new ArrayList<>();
@@ -70,10 +80,13 @@ final class VectorAggregate {
         this.aggregation = new Aggregation(call, scalars.arguments());
         this.scalars = scalars;
         this.memory = memory;
-        this.filter = call.filter() == null ? null : scalars.of(call.filter());
-        this.operand = call.operands().size() == 1 ? scalars.of(call.operands().get(0)) : null;
+        Scalar filtering = call.filter();
+        this.filter = filtering == null ? null : Suppliers.memoize(() -> scalars.of(filtering));
+        this.operand = call.operands().size() == 1
+                ? Suppliers.memoize(() -> scalars.of(call.operands().get(0)))
+                : null;
         this.isExtreme = call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX;
-        this.valueCodes = keyCodes.reader(call.operands(), scalars, true);
+        this.valueCodes = Suppliers.memoize(() -> keyCodes.reader(call.operands(), scalars, true));
     }
 
     /** @param groups for each row the number of its group, of which there are so many */
@@ -83,7 +96,7 @@ final class VectorAggregate {
             add(batch, groups);
             return;
         }
-        int[] rows = ValueVector.rowsWith(filter.of(batch).truths(), 1);
+        int[] rows = filter.get().trueRows(batch);
         if (rows.length > 0) {
             add(batch.keep(rows), RowBatch.among(groups, rows));
         }
@@ -109,7 +122,7 @@ final class VectorAggregate {
                 aggregation.add(accumulator(groups[row]), scalars.row(batch, row));
             }
         } else {
-            add(batch, operand.of(batch), groups);
+            add(batch, operand.get().of(batch), groups);
         }
     }
 
@@ -147,7 +160,7 @@ final class VectorAggregate {
             numbers[row] = groups[row];
         }
         int next = seen.size();
-        int[] pairs = seen.add(pairs(numbers, valueCodes.apply(batch)[0]), groups.length);
+        int[] pairs = seen.add(pairs(numbers, valueCodes.get().apply(batch)[0]), groups.length);
         for (int row = 0; next < seen.size(); row++) {
             if (pairs[row] == next) {
                 note(groups[row], aggregation.counted(values.value(row)));
@@ -304,6 +317,49 @@ final class VectorAggregate {
         } else if (call.function() != AggregateFunction.GROUPING) {
             merge(group, state);
         }
+    }
+
+    /** All that it has of so many groups, for another process: the totals, the states of accumulators, and the distinct values. */
+    AttributeValue packed(int groups) {
+        reserve(groups);
+        ByteWriter numbers = new ByteWriter(4 * groups + 1);
+        numbers.writeVariable(coding instanceof NumberCoding own ? own.scale() : 0);
+        List<AttributeValue> states = new ArrayList<>();
+        for (int group = 0; group < groups; group++) {
+            if (!(coding instanceof NumberCoding)) {
+                flush(group);
+            }
+            numbers.writeVariable(2 * totals[2 * group] + (accumulators[group] == null ? 0 : 1));
+            numbers.writeSigned(totals[2 * group + 1]);
+            if (accumulators[group] instanceof Accumulator.Mergeable accumulator) {
+                states.add(accumulator.state());
+            }
+        }
+        for (Seen each : distinct) {
+            numbers.writeVariable(each.group);
+            states.add(each.value);
+        }
+        return AttributeValue.of(List.of(AttributeValue.of(numbers.toByteArray()), AttributeValue.of(states)));
+    }
+
+    /** Becomes what was {@link #packed}. */
+    void unpack(List<AttributeValue> parts, int groups) {
+        reserve(groups);
+        byte[] bytes = ((AttributeValue.BinaryValue) parts.get(0)).bytes();
+        ByteReader numbers = new ByteReader(bytes, 0, bytes.length, "The groups of a page");
+        Iterator<AttributeValue> states = ((ListValue) parts.get(1)).elements().iterator();
+        coding = new NumberCoding(numbers.readVariableInt());
+        for (int group = 0; group < groups; group++) {
+            int marked = numbers.readVariableInt();
+            totals[2 * group] = marked / 2;
+            totals[2 * group + 1] = numbers.readSignedLong();
+            if (marked % 2 == 1) {
+                merge(group, states.next());
+            }
+        }
+        List<Seen> values = new ArrayList<>();
+        states.forEachRemaining(value -> values.add(new Seen(numbers.readVariableInt(), value)));
+        absorbDistinct(values, IntStream.range(0, groups).toArray());
     }
 
     boolean hasMixedValues() {

@@ -5,7 +5,9 @@ import io.partita.engine.api.column.KeyTable;
 import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.column.VectorExpression;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.plans.AggregateCall;
 import io.partita.planner.queries.column.BatchScalars;
 import io.partita.planner.queries.column.KeyCodes;
@@ -14,7 +16,7 @@ import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.Tuple;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -96,34 +98,66 @@ public final class VectorGroups {
 
     /** Takes the groups of later rows. */
     void absorb(VectorGroups later) {
-        int count = later.groups.size();
-        long[][] sought = new long[varying.length][count];
-        for (int group = 0; group < count; group++) {
-            for (int i = 0; i < sought.length; i++) {
-                sought[i][group] = codes.of(later.groups.get(group)[varying[i]], true);
-            }
-        }
-        int[] numbers = table.add(sought, count);
-        long bytes = 0;
-        for (int group = 0; group < count; group++) {
-            if (numbers[group] == groups.size()) {
-                bytes += start(later.groups.get(group));
-            }
-        }
-        memory.grow(bytes);
+        int[] numbers = numbered(later.groups);
         for (int i = 0; i < aggregates.length; i++) {
             aggregates[i].absorb(later.aggregates[i], numbers, groups.size());
         }
     }
 
+    /** The numbers of some groups, of which it keeps the new ones. */
+    private int[] numbered(List<@Nullable AttributeValue[]> others) {
+        long[][] sought = new long[varying.length][others.size()];
+        for (int group = 0; group < others.size(); group++) {
+            for (int i = 0; i < sought.length; i++) {
+                sought[i][group] = codes.of(others.get(group)[varying[i]], true);
+            }
+        }
+        int[] numbers = table.add(sought, others.size());
+        long bytes = 0;
+        for (int group = 0; group < others.size(); group++) {
+            if (numbers[group] == groups.size()) {
+                bytes += start(others.get(group));
+            }
+        }
+        memory.grow(bytes);
+        return numbers;
+    }
+
+    /** The groups for another process: their number, a list for each key, and one for each call. */
+    AttributeValue packed() {
+        List<AttributeValue> parts = new ArrayList<>(List.of(AttributeValue.of(groups.size())));
+        IntStream.range(0, keys.size())
+                .forEach(key -> parts.add(AttributeValue.of(groups.stream()
+                        .map(group -> Objects.requireNonNull(group[key]))
+                        .toList())));
+        Stream.of(aggregates).forEach(aggregate -> parts.add(aggregate.packed(groups.size())));
+        return AttributeValue.of(parts);
+    }
+
+    /** Becomes the groups that were {@link #packed}. */
+    void unpack(List<AttributeValue> parts) {
+        int count = ((NumberValue) parts.get(0)).value().intValueExact();
+        List<List<AttributeValue>> lists = parts.stream()
+                .skip(1)
+                .map(part -> ((ListValue) part).elements())
+                .toList();
+        List<@Nullable AttributeValue[]> read = new ArrayList<>(count);
+        for (int group = 0; group < count; group++) {
+            @Nullable AttributeValue[] values = new AttributeValue[lists.size()];
+            for (int key = 0; key < keys.size(); key++) {
+                values[key] = lists.get(key).get(group);
+            }
+            read.add(values);
+        }
+        int[] unused = numbered(read);
+        for (int i = 0; i < aggregates.length; i++) {
+            aggregates[i].unpack(lists.get(keys.size() + i), count);
+        }
+    }
+
     /** Takes a tuple with the states of some later rows. */
     void absorb(Tuple states) {
-        long[][] sought = new long[varying.length][];
-        Arrays.setAll(sought, i -> new long[] {codes.of(states.value(varying[i]), true)});
-        int number = table.add(sought, 1)[0];
-        if (number == groups.size()) {
-            memory.grow(start(states.values().clone()));
-        }
+        int number = numbered(Collections.singletonList(states.values().clone()))[0];
         for (int i = 0; i < aggregates.length; i++) {
             aggregates[i].absorb(number, Objects.requireNonNull(states.value(keys.size() + i)));
         }

@@ -27,8 +27,8 @@ record BatchPairs(JoinKind kind, RowBatch right, @Nullable VectorExpression cond
         for (int row = 0; row < first.length; ) {
             int from = row;
             int count = 0;
-            int[] lefts = BatchArrays.ints(Math.max(RowBatch.ROWS, 2 * mostPartners));
-            int[] rights = BatchArrays.ints(lefts.length);
+            int[] lefts = BatchArrays.unsetInts(Math.max(RowBatch.ROWS, 2 * mostPartners));
+            int[] rights = BatchArrays.unsetInts(lefts.length);
             for (; row < first.length && (row == from || count + mostPartners <= lefts.length); row++) {
                 for (int partner = first[row]; partner >= 0; partner = next[partner]) {
                     lefts[count] = row;
@@ -56,8 +56,8 @@ record BatchPairs(JoinKind kind, RowBatch right, @Nullable VectorExpression cond
         if (kind == JoinKind.INNER) {
             return pairs(left, lefts, rights);
         }
-        int[] rows = BatchArrays.ints(kind == JoinKind.LEFT ? lefts.length + to - from : to - from + 1);
-        int[] beside = BatchArrays.ints(rows.length);
+        int[] rows = BatchArrays.unsetInts(kind == JoinKind.LEFT ? lefts.length + to - from : to - from + 1);
+        int[] beside = BatchArrays.unsetInts(rows.length);
         int count = 0;
         int pair = 0;
         for (int row = from; row < to; row++) {

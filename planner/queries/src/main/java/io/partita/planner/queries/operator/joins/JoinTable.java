@@ -6,7 +6,6 @@ import io.partita.engine.api.column.PackedColumn;
 import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.column.ValueSource;
 import io.partita.engine.api.column.VectorExpression;
-import io.partita.engine.api.encoding.EncodedValues;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.planner.plans.JoinKey;
@@ -138,7 +137,7 @@ public final class JoinTable implements AutoCloseable {
         List<@Nullable AttributeValue> values = new ArrayList<>(rows.size() + 1);
         rows.forEach(row -> values.add(row.value(column)));
         values.add(NullValue.NULL);
-        return PackedColumn.of(EncodedValues.of(values));
+        return PackedColumn.of(values);
     }
 
     public RowNode.HashJoin join() {
