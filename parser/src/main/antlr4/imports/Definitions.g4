@@ -224,6 +224,7 @@ projection
 
 alteration
     : (ADD | DROP) REPLICA STRING
+    | DETACH MIRROR FORCE?
     | ADD (CONSTRAINT named=identifier)? (UNIQUE | PRIMARY KEY) USING INDEX adopted=identifier
     | ADD tableConstraint
     | ADD indexDeclaration

@@ -290,6 +290,34 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.ARCHIVE);
     }
 
+    public void setMirror(@Nullable String value) {
+        put(properties, ConnectionProperty.MIRROR, value);
+    }
+
+    public void setMirrorTables(@Nullable String value) {
+        put(properties, ConnectionProperty.MIRROR_TABLES, value);
+    }
+
+    public String getMirrorTables() {
+        return get(ConnectionProperty.MIRROR_TABLES);
+    }
+
+    public void setMirrorMaxLag(int value) {
+        put(properties, ConnectionProperty.MIRROR_MAX_LAG, String.valueOf(value));
+    }
+
+    public int getMirrorMaxLag() {
+        return Integer.parseInt(get(ConnectionProperty.MIRROR_MAX_LAG));
+    }
+
+    public void setMirrorReadRate(int value) {
+        put(properties, ConnectionProperty.MIRROR_READ_RATE, String.valueOf(value));
+    }
+
+    public int getMirrorReadRate() {
+        return Integer.parseInt(get(ConnectionProperty.MIRROR_READ_RATE));
+    }
+
     public void setAtomicStatements(@Nullable String value) {
         put(properties, ConnectionProperty.ATOMIC_STATEMENTS, value);
     }

@@ -84,6 +84,9 @@ final class AlterationFormatter {
                     f.sql.addIf(drop.cascades(), " CASCADE");
                 })
                 .on(
+                        Alteration.DetachMirror.class,
+                        (f, detach) -> f.sql.add("DETACH MIRROR").addIf(detach.isForced(), " FORCE"))
+                .on(
                         Alteration.ChangeReplica.class,
                         (f, change) -> f.sql.add(change.adds() ? "ADD REPLICA " : "DROP REPLICA ")
                                 .string(change.region()))

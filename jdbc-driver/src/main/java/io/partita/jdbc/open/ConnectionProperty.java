@@ -1,6 +1,7 @@
 package io.partita.jdbc.open;
 
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
@@ -214,6 +215,28 @@ public enum ConnectionProperty {
             0,
             StoreLocation.Directory.MOST_CACHE_BYTES,
             "Bytes of memory in which a database in a directory caches its data; 0 takes the usual sizes."),
+    MIRROR(
+            "mirror",
+            "",
+            Allowed.SECRET,
+            "The source of the mirrors of a database in this process, such as dynamodb://eu-central-1."),
+    MIRROR_TABLES(
+            "mirrorTables",
+            "",
+            Allowed.ANY_TEXT,
+            "The tables of that source of which it keeps read-only copies, with commas between them."),
+    MIRROR_MAX_LAG(
+            "mirrorMaxLag",
+            "" + MirrorSource.MAX_LAG_SECONDS,
+            MirrorSource.LEAST_LAG_SECONDS,
+            Integer.MAX_VALUE,
+            "Seconds of age from which on a mirror answers no query."),
+    MIRROR_READ_RATE(
+            "mirrorReadRate",
+            "0",
+            0,
+            Integer.MAX_VALUE,
+            "Read units in a second for filling a mirror; 0 takes half of the provisioned units, and any number on demand."),
     THROTTLE(
             "throttle",
             "false",
@@ -411,7 +434,7 @@ public enum ConnectionProperty {
                 || this == WRITE_UNITS_PER_SECOND
                 || this == TABLE_PREFIX
                 || this == DATABASE
-                || EnumSet.range(THROTTLE, CACHE_QUERY_SECONDS).contains(this)
+                || EnumSet.range(MIRROR, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);
     }
 

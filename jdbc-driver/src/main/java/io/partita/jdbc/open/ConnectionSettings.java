@@ -13,10 +13,13 @@ import io.partita.planner.values.session.WorkLimits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -194,5 +197,22 @@ public final class ConnectionSettings {
         return Duration.ofMillis(Math.min(
                 300 * ((1L << number(ConnectionProperty.RETRIES)) - 1),
                 1000 * number(ConnectionProperty.REQUEST_TIMEOUT)));
+    }
+
+    /** A property that is set, and says more than how an endpoint is reached; or null. */
+    public @Nullable ConnectionProperty beyondTheEndpoint() {
+        Set<ConnectionProperty> ofConnections =
+                EnumSet.range(ConnectionProperty.CACHE, ConnectionProperty.CACHE_QUERY_SECONDS);
+        ofConnections.addAll(EnumSet.range(ConnectionProperty.MIRROR, ConnectionProperty.MIRROR_READ_RATE));
+        Collections.addAll(
+                ofConnections,
+                ConnectionProperty.TABLE_PREFIX,
+                ConnectionProperty.DATABASE,
+                ConnectionProperty.CACHE_STREAMS);
+        return ConnectionProperty.listed().stream()
+                .filter(property -> (!property.reachesStore() || ofConnections.contains(property))
+                        && !text(property).equals(DEFAULT.text(property)))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.jdbc.open.StoreTarget.Directory;
@@ -47,8 +48,23 @@ public final class SharedStores {
         return lease(target, ConnectionSettings.DEFAULT);
     }
 
-    /** The same for a client whose dialect a new database takes. */
+    /** The same for a client whose dialect a new database takes, and whose mirrors the store follows from now on. */
     public StoreLease lease(StoreTarget target, ConnectionSettings creator) {
+        MirrorSource source = MirrorProperties.source(
+                target, creator, endpoint -> open(endpoint).items());
+        StoreLease lease = share(target, creator);
+        try {
+            if (source != null) {
+                lease.items().mirrors().follow(source);
+            }
+            return lease;
+        } catch (RuntimeException failure) {
+            lease.close();
+            throw failure;
+        }
+    }
+
+    private StoreLease share(StoreTarget target, ConnectionSettings creator) {
         if (target instanceof NamedMemory memory) {
             if (stores.containsKey(new NamedMemory(memory.name(), !memory.throttles()))) {
                 throw openOtherwise("The database " + memory.name(), "throttle");

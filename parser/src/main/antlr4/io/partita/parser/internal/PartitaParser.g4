@@ -644,7 +644,7 @@ show
     | SHOW NODES
     | SHOW (JOBS | JOB identifier)
     | SHOW BACKUPS ((FROM | FOR | OF) identifier)?
-    | SHOW (CAPACITY | HOT KEYS | PARTITIONS | SCALING | REPLICAS | STATISTICS) ((FROM | FOR | OF)? identifier)?
+    | SHOW (CAPACITY | HOT KEYS | PARTITIONS | SCALING | REPLICAS | MIRRORS | STATISTICS) ((FROM | FOR | OF)? identifier)?
     | SHOW ENTITIES (FROM | FOR | OF)? identifier
     | SHOW CREATE (TABLE | VIEW) identifier
     ;

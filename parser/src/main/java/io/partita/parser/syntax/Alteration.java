@@ -95,6 +95,9 @@ public sealed interface Alteration extends Node {
     /** {@code ADD REPLICA} or {@code DROP REPLICA}. */
     record ChangeReplica(boolean adds, String region, Position position) implements Alteration {}
 
+    /** {@code DETACH MIRROR [FORCE]}. */
+    record DetachMirror(boolean isForced, Position position) implements Alteration {}
+
     /** An option of MySQL, which may also follow CREATE TABLE. */
     sealed interface TableOption extends Alteration {}
 

@@ -794,6 +794,7 @@ public sealed interface Statement extends Node {
         SCALING,
         STATISTICS,
         REPLICAS,
+        MIRRORS,
         PARTITIONS,
         NODES,
         ENTITIES

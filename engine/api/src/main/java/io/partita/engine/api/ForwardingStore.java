@@ -11,6 +11,7 @@ import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.mirror.Mirrors;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -263,6 +264,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Regions regions() {
         return delegate.regions();
+    }
+
+    @Override
+    public Mirrors mirrors() {
+        return delegate.mirrors();
     }
 
     @Override

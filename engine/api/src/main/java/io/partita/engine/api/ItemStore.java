@@ -14,6 +14,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.mirror.Mirrors;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -365,6 +366,12 @@ public interface ItemStore extends AutoCloseable {
     /** The global tables of a server, a cluster or an endpoint. */
     default Regions regions() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_REGIONS);
+    }
+
+    /** The mirrors of an engine in this process. */
+    default Mirrors mirrors() {
+        throw new StoreException(
+                ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no mirrors in this process");
     }
 
     /** The archive of an engine in this process. */

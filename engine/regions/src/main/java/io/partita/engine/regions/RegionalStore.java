@@ -42,6 +42,7 @@ public final class RegionalStore extends ReadThroughStore implements Regions {
         if (update instanceof TableUpdate.AddReplica add) {
             // This refuses a fork.
             TableValidation.checkTableName(add.table());
+            mirrors().checkWritable(add.table());
             new ReplicaChanges(parts).add(add.table(), add.region());
         } else if (update instanceof TableUpdate.DropReplica drop) {
             new ReplicaChanges(parts).drop(drop.table(), drop.region());

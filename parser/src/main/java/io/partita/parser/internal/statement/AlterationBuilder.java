@@ -30,7 +30,9 @@ final class AlterationBuilder {
     }
 
     private List<? extends Alteration> alterations() {
-        if (context.REPLICA() != null) {
+        if (context.DETACH() != null) {
+            return List.of(new Alteration.DetachMirror(context.FORCE() != null, position));
+        } else if (context.REPLICA() != null) {
             return List.of(new Alteration.ChangeReplica(
                     context.ADD() != null,
                     LiteralBuilder.unquote(source.text(context.STRING().getSymbol())),

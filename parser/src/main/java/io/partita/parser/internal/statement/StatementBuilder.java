@@ -206,6 +206,8 @@ final class StatementBuilder {
             return new Statement.ShowReport(Statement.TableReport.HOT_KEYS, table, position);
         } else if (context.REPLICAS() != null) {
             return new Statement.ShowReport(Statement.TableReport.REPLICAS, table, position);
+        } else if (context.MIRRORS() != null) {
+            return new Statement.ShowReport(Statement.TableReport.MIRRORS, table, position);
         } else if (context.PARTITIONS() != null) {
             return new Statement.ShowReport(Statement.TableReport.PARTITIONS, table, position);
         } else if (context.NODES() != null) {

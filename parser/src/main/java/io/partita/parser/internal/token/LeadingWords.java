@@ -11,7 +11,17 @@ public final class LeadingWords {
         switch (tokens.type(0)) {
             case PartitaLexer.SHOW -> {
                 retype(tokens, 1, "JOBS", PartitaLexer.JOBS);
+                retype(tokens, 1, "MIRRORS", PartitaLexer.MIRRORS);
                 retype(tokens, 1, "JOB", PartitaLexer.JOB);
+            }
+            case PartitaLexer.ALTER -> {
+                for (int at = 3; at < tokens.size(); at++) {
+                    if (tokens.isName(at, "DETACH") && tokens.isName(at + 1, "MIRROR")) {
+                        tokens.setType(at, PartitaLexer.DETACH);
+                        tokens.setType(at + 1, PartitaLexer.MIRROR);
+                        retype(tokens, at + 2, "FORCE", PartitaLexer.FORCE);
+                    }
+                }
             }
             case PartitaLexer.DROP -> retype(tokens, 1, "JOB", PartitaLexer.JOB);
             case PartitaLexer.CREATE -> {

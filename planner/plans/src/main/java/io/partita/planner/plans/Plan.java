@@ -367,6 +367,9 @@ public sealed interface Plan {
     /** Adds a replica in another region, or drops it. */
     record ChangingReplica(SqlTable table, boolean adds, String region) implements Defining {}
 
+    /** Makes a mirror an ordinary table. */
+    record DetachingMirror(String table, boolean isForced) implements Defining {}
+
     /** TRUNCATE TABLE. */
     record TruncatingTable(List<String> tables, boolean restartsIdentity) implements Defining {
         public TruncatingTable {
@@ -528,6 +531,7 @@ public sealed interface Plan {
         PARTITIONS,
         NODES,
         REPLICAS,
+        MIRRORS,
         SCALING,
         ENTITIES,
         /** All jobs, or the conflicts of one. */

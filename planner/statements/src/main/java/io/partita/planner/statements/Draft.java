@@ -405,6 +405,8 @@ public final class Draft implements AutoCloseable {
                     "a transaction holds up the writers of its tables; leave out CONCURRENTLY, or run the statement outside of a transaction");
         } else if (plan instanceof Plan.ChangingReplica) {
             throw DraftStore.refusal("a change of replicas");
+        } else if (plan instanceof Plan.DetachingMirror) {
+            throw DraftStore.refusal("DETACH MIRROR");
         } else if ((plan instanceof Plan.CreatingTable creating && creating.recoveryDays() > 0)
                 || (plan instanceof Plan.ChangingTable changing
                         && changing.switches().recoveryDays() != null)) {

@@ -83,6 +83,20 @@ class DataDirectoryTest {
     }
 
     @Test
+    void withAMirrorThatNoProcessFollows() throws Exception {
+        Released.unpack("mirrors.tgz", directory);
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("mirrors"));
+                Statement statement = connection.createStatement()) {
+            assertThatThrownBy(() -> statement.execute("DELETE FROM app WHERE pk = 'P#1'"))
+                    .hasMessageContaining("is a mirror of");
+            statement.execute("ALTER TABLE app DETACH MIRROR FORCE");
+            ResultSet rows = statement.executeQuery("SELECT SUM(n) FROM app");
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(55);
+        }
+    }
+
+    @Test
     void withConstraintsAndPackedKeys() throws Exception {
         Released.unpack("constraints.tgz", directory);
         try (Connection connection =

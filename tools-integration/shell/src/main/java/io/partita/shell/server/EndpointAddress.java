@@ -4,28 +4,16 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.shell.session.DatabaseAddress;
 import java.sql.SQLException;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
-import java.util.Set;
 
 /** Another endpoint that a serving command uses, written as for {@code partita sql}. */
 final class EndpointAddress {
-    private static final Set<ConnectionProperty> OF_CONNECTIONS = EnumSet.of(
-            ConnectionProperty.TABLE_PREFIX,
-            ConnectionProperty.DATABASE,
-            ConnectionProperty.CACHE,
-            ConnectionProperty.CACHE_BYTES,
-            ConnectionProperty.CACHE_ITEM_SECONDS,
-            ConnectionProperty.CACHE_QUERY_SECONDS,
-            ConnectionProperty.CACHE_STREAMS);
-
     private final String text;
     private final StoreLocation.Endpoint location;
 
@@ -45,12 +33,10 @@ final class EndpointAddress {
         } catch (SQLException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         }
-        for (ConnectionProperty property : ConnectionProperty.listed()) {
-            if ((!property.reachesStore() || OF_CONNECTIONS.contains(property))
-                    && !url.settings().text(property).equals(ConnectionSettings.DEFAULT.text(property))) {
-                throw new IllegalArgumentException("the property " + property.propertyName()
-                        + " belongs to the connections of clients; leave it out here");
-            }
+        ConnectionProperty idle = url.settings().beyondTheEndpoint();
+        if (idle != null) {
+            throw new IllegalArgumentException("the property " + idle.propertyName()
+                    + " belongs to the connections of clients; leave it out here");
         }
         if (!(url.target() instanceof StoreTarget.Endpoint endpoint)) {
             throw new IllegalArgumentException(

@@ -2,6 +2,8 @@ package io.partita.shell.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;
@@ -12,6 +14,7 @@ import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.metrics.ArchiveMetrics;
 import io.partita.engine.server.metrics.CapacityMetrics;
+import io.partita.engine.server.metrics.MirrorMetrics;
 import io.partita.engine.server.metrics.ReductionMetrics;
 import io.partita.engine.server.metrics.RegionMetrics;
 import io.partita.engine.server.protocol.Authentication;
@@ -23,6 +26,8 @@ import io.partita.shell.options.CreationNotice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +92,9 @@ abstract class EngineCommand extends ServingCommand {
     private PeerRegions peers = new PeerRegions();
 
     @Mixin
+    private MirrorFlags mirrors = new MirrorFlags();
+
+    @Mixin
     private PostgresqlOptions postgresql = new PostgresqlOptions();
 
     private Buckets buckets = Buckets.NONE;
@@ -125,6 +133,11 @@ abstract class EngineCommand extends ServingCommand {
         } catch (IllegalArgumentException wrong) {
             throw wrongUsage("--peer-region: " + wrong.getMessage());
         }
+        try {
+            List<MirrorSource> unused = mirrors.sources();
+        } catch (IllegalArgumentException wrong) {
+            throw wrongUsage(String.valueOf(wrong.getMessage()));
+        }
     }
 
     @Override
@@ -143,8 +156,24 @@ abstract class EngineCommand extends ServingCommand {
         CapacityMetrics.register(metrics(), store.capacity());
         ReductionMetrics.register(metrics());
         RegionMetrics.register(metrics(), store, System::nanoTime);
+        MirrorMetrics.register(metrics(), store.mirrors(), InstantSource.system(), System::nanoTime);
         notice.report(this::note);
+        try {
+            mirrors.sources().forEach(store.mirrors()::follow);
+        } catch (StoreException failure) {
+            store.close();
+            throw failure;
+        }
         return store;
+    }
+
+    @Override
+    final @Nullable String obstacleOf(ItemStore store) {
+        return store.mirrors().followed().stream()
+                .map(mirror -> mirror.obstacle(Instant.now()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     @Override

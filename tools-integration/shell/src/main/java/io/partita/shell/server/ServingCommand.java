@@ -219,6 +219,12 @@ abstract class ServingCommand implements Callable<Integer> {
         return null;
     }
 
+    /** Why a store that answers cannot serve all its tables, or null. */
+    @Nullable
+    String obstacleOf(ItemStore store) {
+        return null;
+    }
+
     /** Who answers clients of the same store, this process first; empty if it is alone. */
     List<RouterAddress> routers() {
         return List.of();
@@ -300,7 +306,7 @@ abstract class ServingCommand implements Callable<Integer> {
         }
         try {
             store.listTables();
-            return null;
+            return obstacleOf(store);
         } catch (StoreException e) {
             return String.valueOf(e.getMessage());
         }

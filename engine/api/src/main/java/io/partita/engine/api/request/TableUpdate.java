@@ -142,6 +142,13 @@ public sealed interface TableUpdate {
     /** Copies the table to another region while reads and writes go on, and replicates it from then on. It switches the stream on. */
     record AddReplica(String table, String region) implements TableUpdate {}
 
+    /**
+     * Makes a mirror an ordinary table, once it has the changes that its source had at the call. Only Partita has it.
+     *
+     * @param isForced whether it keeps the items as they are, without waiting for those
+     */
+    record DetachMirror(String table, boolean isForced) implements TableUpdate {}
+
     /** Ends the replication to another region, which then drops its table. */
     record DropReplica(String table, String region) implements TableUpdate {}
 }

@@ -158,6 +158,8 @@ public record TablePrefix(String text) {
                     alter.otherTags(),
                     alter.version(),
                     alter.conversion());
+        } else if (update instanceof TableUpdate.DetachMirror detach) {
+            return new TableUpdate.DetachMirror(table, detach.isForced());
         } else if (update instanceof TableUpdate.AddReplica add) {
             return new TableUpdate.AddReplica(table, add.region());
         } else if (update instanceof TableUpdate.DropReplica drop) {

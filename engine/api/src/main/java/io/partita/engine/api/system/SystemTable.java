@@ -38,6 +38,7 @@ public enum SystemTable {
     ROW_LOCKS("partita_row_locks", "id", "locks", InBackups.LEFT_OUT),
     TRIGGERS("partita_triggers", "id", "triggers", InBackups.LEFT_OUT),
 
+    MIRRORS("partita_mirrors", "name", "mirrors", InBackups.LEFT_OUT),
     /** The plugin for Flyway creates and uses this table through SQL. */
     MIGRATION_LOCKS("partita_locks", "name", "migrations", InBackups.LEFT_OUT);
 

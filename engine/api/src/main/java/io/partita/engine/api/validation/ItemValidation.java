@@ -211,7 +211,8 @@ public final class ItemValidation {
         return value;
     }
 
-    private static void checkIndexKey(TableDefinition table, IndexDefinition index, Item item) {
+    /** Refuses an item that does not fit an index. */
+    public static void checkIndexKey(TableDefinition table, IndexDefinition index, Item item) {
         for (KeyAttribute attribute : index.key().attributes()) {
             AttributeValue value = item.get(attribute.name());
             if (isAbsent(table, value) || table.key().contains(attribute.name())) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
@@ -79,8 +80,9 @@ final class FeatureUpgrade {
         if (view.hasPeerLevel()) {
             directory.raiseVersion();
         }
-        // Only users need the current level, so a cluster without them can still go back.
-        int wanted = state.credentials().exist() ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER;
+        // Only users and mirrors need the current level, so a cluster without them can still go back.
+        boolean hasMirrors = view.catalog().table(SystemTable.MIRRORS.tableName()) != null;
+        int wanted = state.credentials().exist() || hasMirrors ? FeatureLevel.CURRENT : FeatureLevel.OLDEST_PEER;
         if (state.featureLevel() < wanted && isFormed && (view.leads() || !isAmongPeers())) {
             int level = Math.min(wanted, commonLevel(state));
             directory.raiseVersion();

@@ -45,6 +45,11 @@ record NodeHost(NodeEnvironment environment, BoundedClock clock, ClusterView vie
     }
 
     @Override
+    public boolean hasLevel(int level) {
+        return view.state().featureLevel() >= level;
+    }
+
+    @Override
     public boolean isAlone() {
         return false;
     }

@@ -35,6 +35,7 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.mirror.MirroringStore;
 import io.partita.engine.partitions.older.LedgerRecovery;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -216,7 +217,8 @@ public final class NodeProcess implements AutoCloseable {
         EngineParts engine = new EngineParts(
                 served, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host);
         this.store = new BackedUpStore(
-                survey.offeredBy(new SampledStore(new CapacityStore(routers.apply(published), capacity), engine)),
+                survey.offeredBy(new MirroringStore(
+                        new SampledStore(new CapacityStore(routers.apply(published), capacity), engine), engine)),
                 engine,
                 options.archive(),
                 opened::close);

@@ -20,6 +20,7 @@ import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.load.job.JobRunner;
 import io.partita.engine.partitions.lock.LockQueues;
+import io.partita.engine.partitions.mirror.MirroringStore;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.DemandMeter;
@@ -323,8 +324,10 @@ public final class EmbeddedStore implements CatalogChanges {
                         !(parts.callers instanceof ReadOnlyGroup),
                         parts.ordered::isFull));
         BackedUpStore store = new BackedUpStore(
-                new SampledStore(
-                        new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),
+                new MirroringStore(
+                        new SampledStore(
+                                new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),
+                                engine),
                         engine),
                 engine,
                 options.archive(),

@@ -19,5 +19,8 @@ public final class FeatureLevel {
     /** From this level on, every node can prove the secret of a cluster with users. */
     public static final int PROVED_SECRET = 7;
 
+    /** From this level on, every node protects mirrors. */
+    public static final int MIRRORS = 7;
+
     private FeatureLevel() {}
 }

@@ -34,6 +34,7 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
  *
  * <ul>
  *   <li>{@code Partita_20261101.TruncateTable}: {@code {"TableName": "t"}}; answers as DescribeTable does.
+ *   <li>{@code Partita_20261101.DetachMirror} and {@code Partita_20261101.ForceDetachMirror}: the same.
  *   <li>{@code Partita_20261101.RenameTable}: {@code {"SourceTableName": "t", "TargetTableName": "u"}}; answers as
  *       RestoreTableToPointInTime does, with the TableDescription of the table under its new name.
  *   <li>{@code Partita_20261101.DescribeSchema}: {@code {"TableName": "t"}}; answers as GetItem does, with the attributes
@@ -50,6 +51,13 @@ final class OwnOperations {
                 CallEffect.WRITE,
                 client -> client.describeTable(
                         request -> request.tableName(table).overrideConfiguration(OtherTarget.own("TruncateTable"))));
+    }
+
+    static void detach(Nodes nodes, String table, boolean isForced) {
+        nodes.call(
+                CallEffect.WRITE,
+                client -> client.describeTable(request -> request.tableName(table)
+                        .overrideConfiguration(OtherTarget.own(isForced ? "ForceDetachMirror" : "DetachMirror"))));
     }
 
     static void rename(Nodes nodes, String table, String name) {

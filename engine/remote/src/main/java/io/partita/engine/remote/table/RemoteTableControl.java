@@ -300,6 +300,9 @@ public final class RemoteTableControl {
             addReplica(add);
         } else if (update instanceof TableUpdate.DropReplica drop) {
             dropReplica(drop);
+        } else if (update instanceof TableUpdate.DetachMirror detach) {
+            checkTableChanges("has mirrors");
+            OwnOperations.detach(nodes, detach.table(), detach.isForced());
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());

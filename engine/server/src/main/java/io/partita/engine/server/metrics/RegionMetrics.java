@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +52,18 @@ public final class RegionMetrics {
         return replicas.stream().collect(Collectors.toMap(RegionReplica::region, figure::applyAsDouble, together));
     }
 
-    /** While the store does not answer, the other metrics are still reported. */
     private static List<RegionReplica> replicas(ItemStore store, LongSupplier nanoTime) {
+        return briefly(
+                () -> store.listTables().stream()
+                        .filter(table ->
+                                store.definition(table).settings().replication().isGlobal())
+                        .flatMap(table -> store.regions().replicas(table).stream())
+                        .toList(),
+                nanoTime);
+    }
+
+    /** While the store does not answer, the other metrics are still reported. */
+    static <T> List<T> briefly(Supplier<List<T>> question, LongSupplier nanoTime) {
         long start = nanoTime.getAsLong();
         CallLimit brief = new CallLimit() {
             @Override
@@ -63,11 +74,7 @@ public final class RegionMetrics {
             }
         };
         try {
-            return brief.apply(() -> store.listTables().stream()
-                    .filter(table ->
-                            store.definition(table).settings().replication().isGlobal())
-                    .flatMap(table -> store.regions().replicas(table).stream())
-                    .toList());
+            return brief.apply(question::get);
         } catch (StoreException unavailable) {
             return List.of();
         }

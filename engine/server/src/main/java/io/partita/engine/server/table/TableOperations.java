@@ -41,6 +41,8 @@ public final class TableOperations {
         Collections.addAll(
                 operations,
                 new TruncateTable(store, states, writer, resources),
+                new DetachMirror(store, states, writer, resources, false),
+                new DetachMirror(store, states, writer, resources, true),
                 renames,
                 new DescribeSchema(store, resources),
                 new AlterSchema(store, renames, resources, false),

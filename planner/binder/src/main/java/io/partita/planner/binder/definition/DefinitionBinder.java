@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.binder.bound.BoundStatement;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.definition.sketch.DefinedNames;
+import io.partita.planner.binder.definition.sketch.Refusal;
 import io.partita.planner.binder.definition.sketch.SharedNames;
 import io.partita.planner.binder.definition.sketch.TableSketch;
 import io.partita.planner.catalog.SqlCatalog;
@@ -376,6 +377,14 @@ public final class DefinitionBinder {
         }
         if (table.isSqlTable()) {
             newNames.forEach(new SharedNames(binding, table.name())::requireFreeBeside);
+        }
+        for (Alteration alteration : alter.alterations()) {
+            if (alteration instanceof Alteration.DetachMirror detach) {
+                if (alter.alterations().size() > 1) {
+                    throw Refusal.invalid("DETACH MIRROR needs a statement of its own", detach.position());
+                }
+                return new Plan.DetachingMirror(table.name(), detach.isForced());
+            }
         }
         Alteration.ChangeReplica ofReplica = alter.alterations().stream()
                 .filter(Alteration.ChangeReplica.class::isInstance)

@@ -245,7 +245,8 @@ public final class PlanExecutor {
                     catalog.with(execution.options()),
                     transactions.store(),
                     definitions,
-                    execution.options().dialect()));
+                    execution.options().dialect(),
+                    clock.instant()));
         } else if (plan instanceof Plan.Describing describing) {
             return new Outcome.Rows(ShownRows.of(describing, catalog, transactions.store()));
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {

@@ -64,7 +64,12 @@ public final class ShownRows {
     }
 
     public static RowCursor of(
-            Plan.Showing plan, SqlCatalog catalog, ItemStore store, StoredTexts texts, SessionOptions.Dialect dialect) {
+            Plan.Showing plan,
+            SqlCatalog catalog,
+            ItemStore store,
+            StoredTexts texts,
+            SessionOptions.Dialect dialect,
+            Instant now) {
         ShownRows shown = new ShownRows(catalog, store);
         String argument = plan.argument();
         return switch (plan.subject()) {
@@ -82,6 +87,7 @@ public final class ShownRows {
             case NODES -> shown.nodes();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);
+            case MIRRORS -> MirrorRows.of(argument, catalog, store, now);
             case VIEWS -> shown.views(argument);
             case CREATE_VIEW -> shown.view(required(argument), texts, dialect);
             case COLUMNS ->

@@ -118,6 +118,8 @@ public final class DefinitionExecutor {
             truncate(truncating);
         } else if (plan instanceof Plan.ChangingTable changing) {
             change(changing);
+        } else if (plan instanceof Plan.DetachingMirror detaching) {
+            store.updateTable(new TableUpdate.DetachMirror(detaching.table(), detaching.isForced()));
         } else if (plan instanceof Plan.ChangingReplica changing) {
             change(changing);
         } else if (plan instanceof Plan.CreatingView creating) {

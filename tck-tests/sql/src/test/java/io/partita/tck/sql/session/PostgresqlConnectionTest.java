@@ -162,8 +162,8 @@ class PostgresqlConnectionTest {
             plain.execute("CREATE TABLE ACT_ONE (id INT PRIMARY KEY)");
             plain.execute("CREATE TABLE \"ACT_TWO\" (id INT PRIMARY KEY)");
 
-            assertThat(rows(other.getMetaData().getTables(null, null, "act%", null)))
-                    .isEmpty();
+            assertThat(rows(other.getMetaData().getTables(null, null, "act%", null), "TABLE_NAME"))
+                    .containsExactly("ACT_ONE");
             assertThat(rows(connection.getMetaData().getTables(null, null, "act%", null), "TABLE_NAME"))
                     .containsExactly("ACT_ONE");
         }

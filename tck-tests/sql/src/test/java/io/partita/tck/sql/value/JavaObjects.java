@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Between values and what JDBC takes and gives: null is NULL, and a binary is an array of bytes. */
@@ -35,6 +36,8 @@ public final class JavaObjects {
             Map<String, Object> entries = new LinkedHashMap<>();
             map.forEach((name, entry) -> entries.put((String) name, read(entry)));
             return entries;
+        } else if (object instanceof UUID) {
+            return object.toString();
         } else if (object instanceof String || object instanceof Boolean) {
             return object;
         }

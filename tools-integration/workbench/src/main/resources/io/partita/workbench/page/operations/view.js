@@ -80,6 +80,23 @@ async function regions() {
   ];
 }
 
+async function mirrors() {
+  const rows = (await listing("SHOW MIRRORS")).map((row) => [
+    row.table_name,
+    row.source,
+    el("span", `badge ${row.state === "stale" || row.problem ? "error" : "done"}`, row.state),
+    figure(row.age_seconds),
+    figure(row.filled_items),
+    figure(row.read_units),
+    row.problem,
+  ]);
+  return [
+    rows.length
+      ? grid(["Table", "Source", "State", "Age in seconds", "Filled items", "Read units", "Problem"], rows)
+      : el("p", "faint", "No table is a mirror."),
+  ];
+}
+
 /** @param {string} title @param {() => Promise<import("../common/dom.js").Child[]>} read */
 function section(title, read) {
   const body = el("div", "stack");
@@ -114,6 +131,7 @@ export function operationsView() {
     section("Nodes", nodes),
     section("Backups", () => backups(refresh)),
     section("Regions", regions),
+    section("Mirrors", mirrors),
   ];
   const side = el(
     "aside",

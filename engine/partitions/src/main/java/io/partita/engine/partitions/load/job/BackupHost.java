@@ -24,6 +24,11 @@ public interface BackupHost {
     /** Whether no other process has the database open. */
     boolean isAlone();
 
+    /** Whether all processes of the database have a feature level. */
+    default boolean hasLevel(int level) {
+        return true;
+    }
+
     /** Whether the device of a store in one process has no room for new rows. */
     default boolean isFull() {
         return false;

@@ -30,8 +30,8 @@ public record EngineParts(
         int partitionsPerTable,
         BackupHost host) {
 
-    /** Creates a hidden table. The caller has checked its definition. */
-    void create(TableDefinition definition, Instant created) {
+    /** Creates a table, which may be a hidden one. The caller has checked its definition. */
+    public void create(TableDefinition definition, Instant created) {
 
         place(placement -> new CatalogCommand.CreateTable(definition, created, partitionsPerTable, placement, true));
     }

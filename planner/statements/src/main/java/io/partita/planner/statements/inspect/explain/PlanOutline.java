@@ -63,6 +63,8 @@ final class PlanOutline {
         } else if (plan instanceof Plan.InOrder several) {
             return new Outline(
                     "InOrder", List.of(), several.plans().stream().map(this::of).toList());
+        } else if (plan instanceof Plan.DetachingMirror detaching) {
+            return Outline.of("DetachMirror " + detaching.table());
         } else if (plan instanceof Plan.ChangingReplica changing) {
             return Outline.of((changing.adds() ? "AddReplica " : "DropReplica ")
                     + changing.table().name() + " in " + changing.region());

@@ -1,0 +1,128 @@
+package io.partita.engine.partitions.mirror;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.validation.ItemValidation;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.partitions.load.job.EngineParts;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The table of a mirror, as its follower writes it. For one thread. */
+final class MirrorTable {
+
+    /** With the item of the mirror, so many rows commit in one phase. */
+    static final int BATCH = 999;
+
+    private final ItemStore store;
+    private final MirrorRecord record;
+    private TableDescription table;
+    private TableDefinition source;
+
+    private MirrorTable(ItemStore store, MirrorRecord record, TableDefinition source) {
+        this.store = store;
+        this.record = record;
+        this.source = source;
+        this.table = store.describeTable(record.table);
+    }
+
+    /** Creates the table if it is missing. Its item names it before, so no client ever takes it for an ordinary table. */
+    static MirrorTable open(ItemStore store, EngineParts engine, MirrorRecord record, TableDefinition source) {
+        if (engine.catalog().refreshed().table(record.table) == null) {
+            TableDefinition definition = TableDefinition.of(record.table, source.key())
+                    .withIndexes(source.indexes().stream()
+                            .filter(index -> !index.isGlobal())
+                            .toList());
+            TableValidation.check(definition);
+            record.created = Collections.max(
+                    List.of(engine.host().now().truncatedTo(ChronoUnit.MILLIS), record.created.plusMillis(1)));
+            record.restart();
+            engine.create(definition, record.created);
+        }
+        MirrorTable opened = new MirrorTable(store, record, source);
+        if (!opened.table.created().equals(record.created)) {
+            throw taken(record.table);
+        } else if (!opened.table.definition().key().equals(source.key())) {
+            throw StoreException.validation("the table of the source has another key now; drop the table "
+                    + record.table + " here, and it is filled again");
+        }
+        return opened;
+    }
+
+    static StoreException taken(String table) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "this database has a table " + table + " that is no mirror; rename or drop it");
+    }
+
+    PrimaryKey keyOf(Item item) {
+        return source.key().keyOf(item);
+    }
+
+    /** Commits rows together with the item of the mirror, which has the position behind them. */
+    void write(Collection<Item> puts, Collection<PrimaryKey> deletes) {
+        puts.forEach(this::admit);
+        // A late commit must not reach a later table of this name.
+        WriteOptions options =
+                WriteOptions.DEFAULT.withSchemaVersion(table.schemaStatus().version());
+        record.commit(Stream.<WriteRequest>concat(
+                        puts.stream().map(item -> new WriteRequest.Put(record.table, item, options)),
+                        deletes.stream().map(key -> new WriteRequest.Delete(record.table, key, options)))
+                .toList());
+    }
+
+    /** An item may be older than an index of the source, and not fit it. Only the build of an index passes over such items. */
+    private void admit(Item item) {
+        for (IndexDefinition index : table.definition().indexes()) {
+            if (index.isGlobal() && source.indexes().contains(index) && !fits(index, item)) {
+                table = store.updateTable(new TableUpdate.DropIndex(record.table, index.name()));
+            }
+        }
+    }
+
+    private boolean fits(IndexDefinition index, Item item) {
+        try {
+            ItemValidation.checkIndexKey(table.definition(), index, item);
+            return true;
+        } catch (StoreException unfit) {
+            return false;
+        }
+    }
+
+    /** Builds the global indexes of the source that it lacks. */
+    void addIndexes(TableDefinition latest) {
+        source = latest;
+        table = store.describeTable(record.table);
+        for (IndexDefinition index : source.indexes()) {
+            if (index.isGlobal() && table.definition().index(index.name()).isEmpty()) {
+                table = store.updateTable(new TableUpdate.AddIndex(record.table, index));
+            }
+        }
+    }
+
+    /** Its first keys behind one, or from the start. */
+    Page keys(@Nullable Item after) {
+        return store.scan(new ScanRequest(
+                record.table,
+                null,
+                0,
+                1,
+                ReadOptions.DEFAULT.withConsistent(true).withLimit(BATCH).startingAfter(after)));
+    }
+}
