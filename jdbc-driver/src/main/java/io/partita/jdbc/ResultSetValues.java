@@ -16,6 +16,7 @@ import io.partita.jdbc.value.StreamedValues;
 import io.partita.jdbc.value.TargetType;
 import io.partita.jdbc.value.TemporalReading;
 import io.partita.jdbc.value.TypedReading;
+import io.partita.jdbc.value.XmlText;
 import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
@@ -199,7 +200,7 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
         if (vector != null) {
             return vector.clone();
         } else if (columns().mapping().hasArrays()
-                && columns().get(column).type() == SqlType.LIST
+                && columns().get(column).form().element() != null
                 && value instanceof AttributeValue.ListValue) {
             return getArray(column);
         } else if (columns().mapping().hasJsonText() && columns().get(column).type() == SqlType.JSON) {
@@ -1005,8 +1006,9 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
     }
 
     @Override
-    public final SQLXML getSQLXML(int column) throws SQLException {
-        throw noSuchType("SQLXML");
+    public final @Nullable SQLXML getSQLXML(int column) throws SQLException {
+        String text = getString(column);
+        return text == null ? null : new XmlText(text);
     }
 
     @Override
@@ -1015,8 +1017,8 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
     }
 
     @Override
-    public final SQLXML getSQLXML(@Nullable String label) throws SQLException {
-        throw noSuchType("SQLXML");
+    public final @Nullable SQLXML getSQLXML(@Nullable String label) throws SQLException {
+        return getSQLXML(findColumn(label));
     }
 
     @Override

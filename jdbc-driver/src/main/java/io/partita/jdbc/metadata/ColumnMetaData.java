@@ -37,7 +37,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
         ColumnDescription description = column(column);
         JdbcType type = types[column - 1];
         if (type == null) {
-            type = lookup.of(description).inForm(description.form(), columns.mapping());
+            type = inForm(lookup.of(description), description.form());
             types[column - 1] = type;
         }
         return type;
@@ -48,7 +48,12 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
         SqlType planned = column(column).type();
         return planned == SqlType.ANY || column(column).form().equals(ValueForm.VECTOR)
                 ? type(column)
-                : JdbcType.of(planned, columns.mapping()).inForm(column(column).form(), columns.mapping());
+                : inForm(JdbcType.of(planned, columns.mapping()), column(column).form());
+    }
+
+    private JdbcType inForm(JdbcType type, ValueForm form) {
+        return (form.element() == null ? type.withoutElementType(columns.mapping()) : type)
+                .inForm(form, columns.mapping());
     }
 
     @Override

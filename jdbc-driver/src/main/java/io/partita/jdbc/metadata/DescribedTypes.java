@@ -159,8 +159,13 @@ public final class DescribedTypes {
                 .map(type -> JdbcType.of(type, mapping));
     }
 
-    JdbcType of(Column column, List<ColumnDefinition> declarations) {
+    /** The type of a column in a listing of metadata. */
+    JdbcType listed(Column column, List<ColumnDefinition> declarations) {
+        JdbcType type = of(column, declarations);
+        return DeclaredType.of(column.declaredType()).element() == null ? type.withoutElementType(mapping) : type;
+    }
 
+    JdbcType of(Column column, List<ColumnDefinition> declarations) {
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
                 return JdbcType.of(

@@ -182,7 +182,7 @@ public final class TableListings {
     }
 
     private @Nullable Object[] column(String table, Column column, List<ColumnDefinition> declarations, int position) {
-        JdbcType type = columnTypes.of(column, declarations);
+        JdbcType type = columnTypes.listed(column, declarations);
         boolean required = isPrimaryKey(column) || column.isRequired();
         return new @Nullable Object[] {
             null,

@@ -188,7 +188,7 @@ public enum ConnectionProperty {
             "numberType",
             "decimal",
             "decimal|numeric",
-            "The JDBC type of exact numbers in metadata. DBeaver needs numeric, because it rounds text for a DECIMAL column."),
+            "The JDBC type of exact numbers in metadata. Choose numeric for a tool that rounds text for a DECIMAL column."),
     DATABASE(
             "database",
             Databases.DEFAULT,

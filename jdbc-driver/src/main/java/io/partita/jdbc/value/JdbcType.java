@@ -105,6 +105,11 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
                 : this;
     }
 
+    /** The type of a column whose elements have no declared type. Such a list is JSON, as in PostgreSQL's catalog and on its port. */
+    public JdbcType withoutElementType(TypeMapping mapping) {
+        return code == Types.ARRAY && !mapping.nativeDocuments() ? of(SqlType.JSON, mapping) : this;
+    }
+
     private JdbcType named(SqlType type, String declared, TypeMapping mapping) {
         if (!mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
             return this;

@@ -49,7 +49,12 @@ dataStatement
     ;
 
 explain
-    : EXPLAIN ANALYZE? (LPAREN (ANALYZE | (ANALYZE COMMA)? FORMAT (TEXT | JSON | IDENTIFIER) (COMMA ANALYZE)?) RPAREN)? dataStatement
+    : EXPLAIN ANALYZE? (LPAREN explainOption (COMMA explainOption)* RPAREN)? dataStatement
+    ;
+
+explainOption
+    : FORMAT (TEXT | JSON | IDENTIFIER)
+    | (ANALYZE | IDENTIFIER) (TRUE | FALSE)?
     ;
 
 // ---- queries ----

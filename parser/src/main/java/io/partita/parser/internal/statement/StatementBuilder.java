@@ -25,9 +25,12 @@ import io.partita.parser.syntax.Statement.ShowSequences;
 import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
 import java.math.BigInteger;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -152,16 +155,25 @@ final class StatementBuilder {
     }
 
     private Explain explain(PartitaParser.ExplainContext context) {
-        if (context.IDENTIFIER() != null && !context.IDENTIFIER().getText().equalsIgnoreCase("XML")) {
-            throw source.failure(context.IDENTIFIER().getSymbol(), "the format of a plan is TEXT, JSON or XML");
+        boolean analyzes = context.ANALYZE() != null;
+        ExplainFormat format = ExplainFormat.TEXT;
+        for (PartitaParser.ExplainOptionContext option : context.explainOption()) {
+            switch (option.getStart().getText().toUpperCase(Locale.ROOT)) {
+                case "FORMAT" -> format = format(option.getStop());
+                case "ANALYZE" -> analyzes = option.FALSE() == null;
+                // PostgreSQL's tools offer these. A plan has the same details with and without them.
+                case "VERBOSE", "COSTS", "SETTINGS", "BUFFERS", "WAL", "TIMING", "SUMMARY" -> {}
+                default -> throw source.failure(option.getStart(), "the options of EXPLAIN are ANALYZE and FORMAT");
+            }
         }
-        return new Explain(
-                !context.ANALYZE().isEmpty(),
-                context.JSON() != null
-                        ? ExplainFormat.JSON
-                        : context.IDENTIFIER() != null ? ExplainFormat.XML : ExplainFormat.TEXT,
-                data(context.dataStatement()),
-                source.position(context));
+        return new Explain(analyzes, format, data(context.dataStatement()), source.position(context));
+    }
+
+    private ExplainFormat format(Token name) {
+        return Stream.of(ExplainFormat.values())
+                .filter(format -> format.name().equalsIgnoreCase(name.getText()))
+                .findFirst()
+                .orElseThrow(() -> source.failure(name, "the format of a plan is TEXT, JSON or XML"));
     }
 
     private Optional<String> string(@Nullable TerminalNode literal) {

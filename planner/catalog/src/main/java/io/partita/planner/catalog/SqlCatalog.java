@@ -363,6 +363,11 @@ public final class SqlCatalog {
         return upkeep.columns(view, this);
     }
 
+    /** The columns that identify a row of an entity view; none for any other view. */
+    public List<String> primaryKey(View view) {
+        return upkeep.primaryKey(view, this);
+    }
+
     public CatalogWatch watch() {
         return cache.watch();
     }

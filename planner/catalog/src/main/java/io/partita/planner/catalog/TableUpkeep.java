@@ -42,6 +42,11 @@ public interface TableUpkeep {
         }
 
         @Override
+        public List<String> primaryKey(View view, SqlCatalog catalog) {
+            throw new IllegalStateException("this catalog has no binder");
+        }
+
+        @Override
         public Set<SchemaObject> uses(View view, SqlCatalog catalog) {
             throw new IllegalStateException("this catalog has no binder");
         }
@@ -66,6 +71,8 @@ public interface TableUpkeep {
     UUID randomUuid();
 
     List<Column> columns(View view, SqlCatalog catalog);
+
+    List<String> primaryKey(View view, SqlCatalog catalog);
 
     /** The tables, views, types and sequences that a view uses, also through other views. */
     Set<SchemaObject> uses(View view, SqlCatalog catalog);

@@ -339,6 +339,11 @@ public final class QueryEngine implements AutoCloseable {
         }
 
         @Override
+        public List<String> primaryKey(View view, SqlCatalog ofConnection) {
+            return ViewDefinitionBinder.primaryKey(view, ofConnection);
+        }
+
+        @Override
         public Set<SchemaObject> uses(View view, SqlCatalog ofConnection) {
             return ViewUses.of(view, ofConnection);
         }

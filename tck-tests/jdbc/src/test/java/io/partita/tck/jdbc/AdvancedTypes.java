@@ -4,8 +4,10 @@ import java.io.BufferedReader;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
+import java.sql.Connection;
 import java.sql.NClob;
 import java.sql.ResultSet;
+import java.sql.SQLXML;
 import java.sql.Types;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamSource;
 import org.jspecify.annotations.Nullable;
 
 /** Chapter 16, large objects and arrays, and the records that stand in for structured types. */
@@ -34,6 +38,30 @@ final class AdvancedTypes extends Section {
             List<Line> lines,
             Set<Integer> codes,
             Map<String, Long> totals) {}
+
+    @Check
+    void textIsReadAsXml() throws Exception {
+        SQLXML xml = stored("<a>ö</a>").getSQLXML("v");
+        equal(xml.getString(), "<a>ö</a>");
+        equal(xml.getBinaryStream().readAllBytes().length, 9);
+        equal(new BufferedReader(xml.getSource(StreamSource.class).getReader()).readLine(), "<a>ö</a>");
+        refused("HYC00", () -> xml.getSource(DOMSource.class));
+        xml.free();
+        refused("55000", xml::getString);
+        equal(first("SELECT notes FROM people").getSQLXML(1), null);
+    }
+
+    @Check
+    void aListOfADocumentIsJsonInTheDialectPostgresql() throws Exception {
+        stored(List.of(1, "a"));
+        Connection postgresql = connect("&dialect=postgresql");
+        ResultSet row = postgresql.createStatement().executeQuery("SELECT v, ARRAY['a'] AS w FROM things");
+        yes(row.next());
+        equal(columns(row.getMetaData()), "v jsonb; w _text");
+        equal(row.getObject("v"), "[1,\"a\"]");
+        yes(row.getObject("w") instanceof Array);
+        equal(text(postgresql.getMetaData().getColumns(null, null, "things", "v"), "TYPE_NAME"), "jsonb");
+    }
 
     @Check
     void blobs() throws Exception {

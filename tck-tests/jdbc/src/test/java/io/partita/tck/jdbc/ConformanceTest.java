@@ -49,7 +49,7 @@ class ConformanceTest {
             AdvancedTypes::new,
             Conversions::new);
     private static final List<Supplier<Section>> TOOLS =
-            List.of(DbeaverCalls::new, IntellijCalls::new, DbeaverEdits::new, SchemaToolCalls::new);
+            List.of(DbeaverCalls::new, IntellijCalls::new, DbeaverEdits::new, DbeaverJobs::new, SchemaToolCalls::new);
     private static final String PROPERTIES = "?consistentReads=true";
 
     @TempDir

@@ -7,8 +7,6 @@ import io.partita.jdbc.result.EditedTable;
 import io.partita.planner.values.type.ValueJson;
 import io.partita.tck.fixtures.RandomItems;
 import io.partita.tck.fixtures.Seeds;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +29,10 @@ final class DbeaverEdits extends Section {
 
     /** A grid with the properties of the driver definition. */
     private DbeaverGrid grid(String columns, int id) throws Exception {
-        String properties = DriverDefinition.dbeaver().template(0).replaceFirst(".*\\?", "&");
-        return new DbeaverGrid(connect(properties), "grid", "SELECT " + columns + " FROM grid WHERE id = " + id);
+        return new DbeaverGrid(
+                connect(DriverDefinition.dbeaver().properties()),
+                "grid",
+                "SELECT " + columns + " FROM grid WHERE id = " + id);
     }
 
     /** The stored attributes of an item, without its key. */
@@ -51,10 +51,6 @@ final class DbeaverEdits extends Section {
         Map<String, String> line = Map.of("id", "1790123456789012345", "amount", "12345678901234.56789");
         grid("*", 0).insert(line);
         equal(query("DELETE FROM grid RETURNING id, amount"), "1790123456789012345 12345678901234.56789");
-
-        // Without the property of the definition, the replay rounds as DBeaver does.
-        new DbeaverGrid(connection, "grid", "SELECT * FROM grid").insert(line);
-        equal(query("SELECT amount FROM grid"), "12345678901234.568");
     }
 
     @Check
@@ -72,7 +68,7 @@ final class DbeaverEdits extends Section {
         for (String columns : List.of(
                 "id NUMBER PARTITION KEY",
                 "id NUMBER PARTITION KEY, address MAP, roles STRING SET, code ANY",
-                "id INT PRIMARY KEY, name TEXT NOT NULL, address MAP, info ANY")) {
+                "id INT PRIMARY KEY, name TEXT NOT NULL, address MAP, info ANY, roles STRING SET, code ANY, photo BYTEA")) {
             create(
                     columns,
                     PERSON,
@@ -100,7 +96,7 @@ final class DbeaverEdits extends Section {
         update("INSERT INTO grid (id, code) VALUES (6, '200'), (7, CAST(? AS VARCHAR))", "200");
         equal(query("SELECT TYPEOF(code) FROM grid WHERE id IN (3, 4, 6, 7) ORDER BY id"), "S; N; S; S");
         equal(query("SELECT TYPEOF(address.tags) FROM grid WHERE id IN (3, 5) ORDER BY id"), "SS; L");
-        refused("22018", () -> grid.insert(Map.of("id", "8", "address", "{\"tags\": ")));
+        refused("22P02", () -> grid.insert(Map.of("id", "8", "address", "{\"tags\": ")));
         // DBeaver itself turns the bytes in a mixed column into characters.
         equal(grid("id, photo", 1).duplicate("9").getSQLState(), "01P12");
     }
@@ -153,21 +149,12 @@ final class DbeaverEdits extends Section {
                 "{'pk': 'ORDER#1', 'gk': 'STATE#open', 'id': 1, 'state': 'open', 'total': 5}");
         update(
                 "CREATE VIEW bills AS SELECT id, state, total FROM grid WHERE pk = 'ORDER#' || id AND gk = 'STATE#' || state");
-        Connection connection = connect(DriverDefinition.dbeaver().template(0).replaceFirst(".*\\?", "&"));
-        // DBeaver asks for the key of the table that the metadata of the result names.
-        String table = connection
-                .createStatement()
-                .executeQuery("SELECT * FROM bills")
-                .getMetaData()
-                .getTableName(2);
-        ResultSet key = connection.getMetaData().getPrimaryKeys(null, null, table);
-        equal(key.next() ? key.getString("COLUMN_NAME") : "", "id");
-
-        DbeaverGrid grid = new DbeaverGrid(connection, table, "SELECT * FROM bills");
+        DbeaverGrid grid =
+                new DbeaverGrid(connect(DriverDefinition.dbeaver().properties()), "bills", "SELECT * FROM bills");
         grid.edit("state", "paid");
         grid.edit("total", "7");
         grid.duplicate("2");
         equal(query("SELECT gk, TYPEOF(total) FROM grid WHERE pk = 'ORDER#1'"), "STATE#paid N");
-        equal(query("SELECT gk FROM grid WHERE pk = 'ORDER#2'"), "STATE#open");
+        equal(query("SELECT gk FROM grid WHERE pk = 'ORDER#2'"), "STATE#paid");
     }
 }

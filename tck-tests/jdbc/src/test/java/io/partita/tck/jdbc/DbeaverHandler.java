@@ -3,68 +3,53 @@ package io.partita.tck.jdbc;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
-/**
- * How DBeaver converts the values of a column. It follows the choices of {@code JDBCStandardValueHandlerProvider},
- * {@code JDBCNumberValueHandler} and {@code JDBCStringValueHandler} in DBeaver's source. They look at the JDBC type and the
- * scale, and never at the class of a value.
- */
+/** How DBeaver's provider for PostgreSQL reads and binds the values of a column. It goes by the type, and never by the class of a value. */
 enum DbeaverHandler {
     TEXT,
-    DOUBLE,
-    LONG,
-    DECIMAL,
+    JSON,
+    NUMBER,
     BOOLEAN,
-    BYTES;
+    BYTES,
+    TIMESTAMP;
 
-    static DbeaverHandler of(int type, int scale) {
+    static DbeaverHandler of(String type) {
         return switch (type) {
-            case Types.VARCHAR -> TEXT;
-            case Types.DECIMAL, Types.DOUBLE -> scale > 0 ? DOUBLE : DECIMAL;
-            case Types.NUMERIC -> DECIMAL;
-            case Types.INTEGER, Types.BIGINT -> LONG;
-            case Types.BOOLEAN -> BOOLEAN;
-            case Types.VARBINARY -> BYTES;
-            default -> throw new IllegalArgumentException("the replay has no handler for the JDBC type " + type);
+            case "text", "varchar" -> TEXT;
+            case "jsonb" -> JSON;
+            case "numeric", "int4", "int8" -> NUMBER;
+            case "bool" -> BOOLEAN;
+            case "bytea" -> BYTES;
+            case "timestamptz" -> TIMESTAMP;
+            default -> throw new IllegalArgumentException("the replay has no handler for the type " + type);
         };
     }
 
-    /** The value for a cell that is typed, imported or copied. */
-    Object convert(Object value) {
-        if (this == TEXT) {
-            return value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : value.toString();
+    /** The text of a cell, as the grid shows it and the export writes it. */
+    @Nullable
+    String read(ResultSet row, int column) throws SQLException {
+        Object value = this == JSON ? row.getString(column) : row.getObject(column);
+        if (value instanceof byte[] bytes) {
+            return this == BYTES ? HexFormat.of().formatHex(bytes) : new String(bytes, StandardCharsets.UTF_8);
         }
-        return value instanceof String text ? parse(text) : value;
+        return value == null ? null : value.toString();
     }
 
-    private Object parse(String text) {
-        return switch (this) {
-            case TEXT -> text;
-            case DOUBLE -> Double.valueOf(text);
-            case LONG -> Long.valueOf(text);
-            case DECIMAL -> new BigDecimal(text);
-            case BOOLEAN -> Boolean.valueOf(text);
-            case BYTES -> HexFormat.of().parseHex(text);
-        };
-    }
-
-    void bind(PreparedStatement statement, int index, Object cell) throws SQLException {
-        Object value = convert(cell);
-        if (value instanceof String text) {
-            statement.setString(index, text);
-        } else if (value instanceof BigDecimal number) {
-            statement.setBigDecimal(index, number);
-        } else if (value instanceof Double number) {
-            statement.setDouble(index, number);
-        } else if (value instanceof Number number) {
-            statement.setLong(index, number.longValue());
-        } else if (value instanceof Boolean truth) {
-            statement.setBoolean(index, truth);
-        } else {
-            statement.setBytes(index, (byte[]) value);
+    /** Binds a text that is typed, imported or copied. */
+    void bind(PreparedStatement statement, int index, String text) throws SQLException {
+        switch (this) {
+            case TEXT -> statement.setString(index, text);
+            case JSON -> statement.setObject(index, text, Types.OTHER);
+            case NUMBER -> statement.setBigDecimal(index, new BigDecimal(text));
+            case BOOLEAN -> statement.setBoolean(index, Boolean.parseBoolean(text));
+            case BYTES -> statement.setBytes(index, HexFormat.of().parseHex(text));
+            case TIMESTAMP -> statement.setTimestamp(index, Timestamp.valueOf(text));
         }
     }
 }

@@ -32,13 +32,9 @@ record DriverDefinition(String name, String driverClass, String jar, String port
                 byName(drivers, "url"));
     }
 
-    /** A parameter that all drivers of DBeaver's definition have. */
-    static String dbeaverParameter(String name) throws Exception {
-        return shared(
-                elements("dbeaver/drivers.xml", "parameter").stream()
-                        .filter(each -> each.getAttribute("name").equals(name))
-                        .toList(),
-                "value");
+    /** The part of DBeaver that works with all drivers of the definition. */
+    static String dbeaverProvider() throws Exception {
+        return shared(elements("dbeaver/drivers.xml", "provider"), "id");
     }
 
     static DriverDefinition intellij() throws Exception {
@@ -57,9 +53,14 @@ record DriverDefinition(String name, String driverClass, String jar, String port
         return List.copyOf(templates.values()).get(number);
     }
 
-    /** A template with these values in its fields. */
+    /** The properties of the server's URL, each after {@code &}. */
+    String properties() {
+        return url(0).replaceFirst(".*\\?", "&");
+    }
+
+    /** A template with these values in its first fields, and the default database. */
     String url(int number, String... values) {
-        String url = template(number);
+        String url = template(number).replace("{database}", "partita");
         for (String value : values) {
             url = url.replaceFirst("\\{[^}]*}", Matcher.quoteReplacement(value));
         }

@@ -65,7 +65,7 @@ final class Exceptions extends Section {
             refused("HYC00", () -> prepared.setSQLXML(1, null));
             refused("HYC00", () -> prepared.setRef(1, null));
             refused("HYC00", () -> prepared.setRowId(1, null));
-            refused("HYC00", () -> row.getSQLXML(1));
+            refused("HYC00", () -> row.getSQLXML(1).setString("<a/>"));
             refused("HYC00", () -> row.updateSQLXML(1, null));
             refused("HYC00", () -> row.getRef(1));
             refused("HYC00", () -> row.getRowId(1));

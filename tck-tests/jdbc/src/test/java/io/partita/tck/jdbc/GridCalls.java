@@ -4,7 +4,6 @@ import io.partita.jdbc.PartitaResultSet;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.Driver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -32,7 +31,7 @@ abstract class GridCalls extends Section {
     /** The statement that saves one cell; its parameters are the value and the key. */
     abstract String cellUpdate(String column) throws SQLException;
 
-    private void fill(int count) throws SQLException {
+    final void fill(int count) throws SQLException {
         PreparedStatement insert = prepare(
                 "INSERT INTO things VALUE {'id': ?, 'address': {'city': 'Oslo', 'codes': <<1>>}, 'tags': <<'a'>>}");
         for (int id = 1; id <= count; id++) {
@@ -66,24 +65,9 @@ abstract class GridCalls extends Section {
             equal(opened.getWarnings(), null);
             equal(query(opened, "SELECT COUNT(*) FROM people"), "5");
         }
-        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?numberType=numeric");
-    }
-
-    @Check
-    void treeAndColumns() throws Exception {
-        fill(1);
-        DatabaseMetaData meta = connection.getMetaData();
-        no(meta.getCatalogs().next());
-        String schema = connection.getSchema();
-        equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), "public");
-        equal(text(meta.getTableTypes()), "SYSTEM TABLE; TABLE; VIEW");
-        yes(text(meta.getTables(null, schema, "%", null), "TABLE_NAME", "TABLE_TYPE")
-                .contains("people TABLE; things TABLE"));
-        yes(text(meta.getColumns(null, schema, "%", "%"), "TABLE_NAME", "COLUMN_NAME")
-                .contains("things id; things address; things tags"));
-        equal(text(meta.getPrimaryKeys(null, schema, "things"), "COLUMN_NAME"), "id");
-        equal(text(meta.getIndexInfo(null, schema, "people", false, true), "INDEX_NAME"), "PRIMARY; by_name");
-        no(meta.getImportedKeys(null, schema, "things").next());
+        equal(
+                definition.url(2, "eu-west-1"),
+                "jdbc:partita:dynamodb://eu-west-1?" + definition.properties().substring(1));
     }
 
     @Check

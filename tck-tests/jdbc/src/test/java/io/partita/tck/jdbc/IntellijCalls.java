@@ -1,5 +1,6 @@
 package io.partita.tck.jdbc;
 
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,5 +29,22 @@ final class IntellijCalls extends GridCalls {
     @Override
     String cellUpdate(String column) throws SQLException {
         return "UPDATE " + qualifier() + "\"things\" t SET t.\"" + column + "\" = ? WHERE t.\"id\" = ?";
+    }
+
+    @Check
+    void treeAndColumns() throws Exception {
+        fill(1);
+        DatabaseMetaData meta = connection.getMetaData();
+        no(meta.getCatalogs().next());
+        String schema = connection.getSchema();
+        equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), "public");
+        equal(text(meta.getTableTypes()), "SYSTEM TABLE; TABLE; VIEW");
+        yes(text(meta.getTables(null, schema, "%", null), "TABLE_NAME", "TABLE_TYPE")
+                .contains("people TABLE; things TABLE"));
+        yes(text(meta.getColumns(null, schema, "%", "%"), "TABLE_NAME", "COLUMN_NAME")
+                .contains("things id; things address; things tags"));
+        equal(text(meta.getPrimaryKeys(null, schema, "things"), "COLUMN_NAME"), "id");
+        equal(text(meta.getIndexInfo(null, schema, "people", false, true), "INDEX_NAME"), "PRIMARY; by_name");
+        no(meta.getImportedKeys(null, schema, "things").next());
     }
 }

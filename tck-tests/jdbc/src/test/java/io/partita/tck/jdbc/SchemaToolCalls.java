@@ -40,7 +40,6 @@ final class SchemaToolCalls extends Section {
         yes(text(meta.getTables(null, "public", "%", null), "TABLE_NAME", "REMARKS")
                 .contains("badges Who may enter"));
         equal(text(meta.getColumns(null, "pub%", "badges", "i%"), "TYPE_NAME", "COLUMN_SIZE"), "UUID 36; ANY 2457600");
-        equal(DriverDefinition.dbeaverParameter("supports-references"), "true");
         update("ALTER TABLE badges DROP CONSTRAINT "
                 + text(meta.getCrossReference(null, "public", "badges", null, "public", "badges"), "FK_NAME"));
         update("ALTER TABLE badges DROP CONSTRAINT \"" + text(meta.getPrimaryKeys(null, "public", "badges"), "PK_NAME")

@@ -43,7 +43,7 @@ abstract class Section {
     final int run(Method check, String databaseUrl) throws Throwable {
         url = databaseUrl;
         try {
-            connection = connect("");
+            connection = connect(properties());
             statement = connection.createStatement();
             update("DELETE FROM things");
             update("DELETE FROM people");
@@ -59,6 +59,11 @@ abstract class Section {
                 each.close();
             }
         }
+    }
+
+    /** The properties of the check's own connection, each after {@code &}. */
+    String properties() throws Exception {
+        return "";
     }
 
     /** Another connection, which is closed after the check. Each property begins with {@code &}. */

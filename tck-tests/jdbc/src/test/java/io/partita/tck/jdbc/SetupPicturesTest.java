@@ -7,33 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The pictures of the setup pages show what the definitions say. {@code -Dpictures.record=true} draws them again. */
+/** The pictures of the page on IntelliJ show what its definition says. {@code -Dpictures.record=true} draws them again. */
 class SetupPicturesTest {
     private static final String HOST = "127.0.0.1";
-
-    @Test
-    void dbeaver() throws Exception {
-        DriverDefinition driver = DriverDefinition.dbeaver();
-        check(
-                "dbeaver-driver",
-                new DialogDrawing("Driver Manager > Edit > Settings")
-                        .field("Driver Name", driver.name())
-                        .field("Driver Type", "Generic")
-                        .field("Class Name", driver.driverClass())
-                        .field("URL Template", driver.template(0))
-                        .field("Default Port", driver.port())
-                        .button("OK"));
-        check(
-                "dbeaver-library",
-                new DialogDrawing("Driver Manager > Edit > Libraries")
-                        .field("File", driver.jar())
-                        .button("Add File"));
-        check(
-                "dbeaver-choice",
-                templates("New Database Connection > Select your database", driver)
-                        .button("Next"));
-        check("dbeaver-connection", connection("New Database Connection > Main", driver));
-    }
 
     @Test
     void intellij() throws Exception {

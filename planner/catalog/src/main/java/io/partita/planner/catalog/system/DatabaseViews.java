@@ -49,6 +49,8 @@ final class DatabaseViews {
                                             each.valueIn(objects.arguments().execution()))))
                     .with("name", row -> row.getKey().name())
                     .with("setting", Map.Entry::getValue)
+                    // No SET changes the search path. DBeaver builds its own of this column.
+                    .with("reset_val", row -> row.getKey().name().equals("search_path") ? row.getValue() : null)
                     .with("short_desc", row -> row.getKey().description()));
 
     private DatabaseViews() {}

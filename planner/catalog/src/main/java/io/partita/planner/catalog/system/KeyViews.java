@@ -44,7 +44,7 @@ final class KeyViews {
                     .with("indnullsnotdistinct", PgIndex::nullsAreEqual)
                     .with("indisprimary", PgIndex::isPrimary)
                     .with("indimmediate indisvalid indisready indislive", index -> true)
-                    .with("indkey", PgIndex::numbers)
+                    .with("indkey", index -> index.numbers())
                     .with(
                             "indcollation",
                             index -> Collections.nCopies(index.parts().size(), 0))
@@ -169,7 +169,7 @@ final class KeyViews {
     private KeyViews() {}
 
     private static Stream<PgConstraint> ofTables(SchemaObjects objects) {
-        return objects.constraints().values().stream().filter(constraint -> constraint.owner() != null);
+        return objects.constraints().values().stream().filter(constraint -> constraint.owner() instanceof PgTable);
     }
 
     private static String usedTable(PgConstraint constraint) {

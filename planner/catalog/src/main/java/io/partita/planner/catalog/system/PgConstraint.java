@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A constraint of a table or a domain.
+ * A constraint of a table or a domain, or the primary key of an entity view.
  *
  * @param owner null for the check of a domain
  * @param domain the OID of its domain, or 0
  * @param rule null for a primary key
- * @param index its own index, or the one that a foreign key refers to; null for a check, and if the user cannot see the parent
+ * @param index its own index, or the one that a foreign key refers to; null for a check, for a view, and if the user cannot see the parent
  */
 record PgConstraint(
         long oid,
         String name,
-        @Nullable PgTable owner,
+        @Nullable PgRelation owner,
         long domain,
         @Nullable TableConstraint rule,
         @Nullable PgIndex index) {
@@ -52,6 +52,10 @@ record PgConstraint(
                 }
             }
         }
+        objects.all(PgRelation.OfView.class)
+                .filter(view -> !view.primaryKey().isEmpty())
+                .forEach(view -> all.add(
+                        new PgConstraint(oids.next(view.name(), "pkey"), view.name() + "_pkey", view, 0, null, null)));
         for (PgType type : objects.types()) {
             if (type.domain() != null) {
                 new TreeMap<>(type.domain().checks())
@@ -113,7 +117,9 @@ record PgConstraint(
 
     /** The columns of its own table that it constrains. */
     List<String> columns() {
-        if (condition() != null) {
+        if (owner instanceof PgRelation.OfView view) {
+            return view.primaryKey();
+        } else if (condition() != null) {
             return RuleText.columns(condition()).stream()
                     .sorted(Comparator.comparing(owner::number))
                     .toList();
@@ -138,6 +144,8 @@ record PgConstraint(
                     + (isDeferrable() ? " DEFERRABLE" : "") + (isDeferred() ? " INITIALLY DEFERRED" : "");
         } else if (condition() != null) {
             body = "(" + PgText.expression(condition(), isPretty) + ")";
+        } else if (index == null) {
+            body = PgText.names(columns());
         } else {
             body = (index.nullsAreEqual() ? "NULLS NOT DISTINCT " : "") + index.partList() + index.included();
         }
@@ -150,6 +158,6 @@ record PgConstraint(
 
     @Nullable
     String comment() {
-        return owner == null ? null : owner.notes().comments().get(TableKeys.indexName(name));
+        return owner instanceof PgTable table ? table.notes().comments().get(TableKeys.indexName(name)) : null;
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A SQL table or a document table. */
@@ -33,19 +32,6 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
     @Override
     public List<Column> columns() {
         return table.columns();
-    }
-
-    /** The place of a column, from 1; 0 if there is no such column. */
-    int number(@Nullable String column) {
-        return IntStream.range(0, columns().size())
-                        .filter(place -> columns().get(place).name().equals(column))
-                        .findFirst()
-                        .orElse(-1)
-                + 1;
-    }
-
-    List<Integer> numbers(List<String> names) {
-        return names.stream().map(this::number).toList();
     }
 
     /** The comments by the numbers of their columns. That of the table has the number 0. */

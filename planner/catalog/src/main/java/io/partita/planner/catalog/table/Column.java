@@ -62,6 +62,11 @@ public record Column(
         return new Column(label, type, declaredType, Origin.VIEW, false, null, userType, null);
     }
 
+    /** The same with NOT NULL. */
+    public Column required() {
+        return new Column(name, type, declaredType, origin, true, byDefault, userType, generated);
+    }
+
     /** Whether it is a map or a list that is meant to hold sets and binaries too, unlike a JSON column. */
     public boolean isDocument() {
         return (type == SqlType.MAP || type == SqlType.LIST) && !declaredType.startsWith("JSON");
