@@ -31,7 +31,11 @@ public final class CodeMemo {
         coding = null;
     }
 
-    /** @param ofRow computes the result for the value of a row */
+    /**
+     * The result for each row of a vector.
+     *
+     * @param ofRow computes the result for the value of a row
+     */
     public long[] map(ValueVector vector, IntToLongFunction ofRow) {
         int[] places = places(vector);
         long[] mapped = BatchArrays.unsetLongs(places.length);

@@ -176,7 +176,7 @@ public final class KeyTable {
 
     private int mixed(int hash, long word) {
         long product = ((word ^ seed) + hash) * 0x9E3779B97F4A7C15L;
-        return (int) ((product ^ (product >>> Integer.SIZE)) * 0x9E3779B97F4A7C15L >>> Integer.SIZE);
+        return (int) (((product ^ (product >>> Integer.SIZE)) * 0x9E3779B97F4A7C15L) >>> Integer.SIZE);
     }
 
     /** The slot that has a key, or the free one that would get it. */

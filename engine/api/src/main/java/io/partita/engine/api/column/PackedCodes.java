@@ -60,7 +60,11 @@ public final class PackedCodes {
         return 48 + bytes.length + 2L * chars.length + 4L * ints.length + 8L * longs.length;
     }
 
-    /** @param rows null for all */
+    /**
+     * The codes of some rows.
+     *
+     * @param rows null for all
+     */
     public long[] unpack(int @Nullable [] rows) {
         long[] codes = BatchArrays.unsetLongs(rows == null ? size : rows.length);
         if (bytes.length > 0) {

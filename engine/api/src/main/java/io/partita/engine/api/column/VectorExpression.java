@@ -40,7 +40,11 @@ public final class VectorExpression {
         return new VectorExpression(kernel, null);
     }
 
-    /** @param determinant an expression on whose value alone the result depends, so that the function runs once for each of its values; or null */
+    /**
+     * An expression whose open rows a function computes.
+     *
+     * @param determinant an expression on whose value alone the result depends, so that the function runs once for each of its values; or null
+     */
     public static VectorExpression of(
             @Nullable VectorKernel kernel,
             RowFunction function,

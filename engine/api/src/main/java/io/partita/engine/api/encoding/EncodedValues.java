@@ -74,7 +74,11 @@ public final class EncodedValues {
         this.longest = longest;
     }
 
-    /** @throws io.partita.engine.api.error.StoreException VALIDATION if a value cannot be stored */
+    /**
+     * The bytes of some values.
+     *
+     * @throws io.partita.engine.api.error.StoreException VALIDATION if a value cannot be stored
+     */
     public static EncodedValues of(List<@Nullable AttributeValue> values) {
         Builder builder = new Builder(values.size());
         values.forEach(builder::add);
@@ -179,7 +183,7 @@ public final class EncodedValues {
         if (left <= 0) {
             return 0;
         }
-        return wordAt(bytes, starts[row] + number * Long.BYTES) & (-1L >>> Byte.SIZE * Math.max(0, Long.BYTES - left));
+        return wordAt(bytes, starts[row] + number * Long.BYTES) & (-1L >>> (Byte.SIZE * Math.max(0, Long.BYTES - left)));
     }
 
     /** Eight bytes of an array, the first one lowest. */

@@ -53,7 +53,11 @@ public record MirrorState(
      */
     public record Progress(long items, long expected, double readUnits) {}
 
-    /** @throws StoreException NOT_SUPPORTED if a later release has written it */
+    /**
+     * The state in an item.
+     *
+     * @throws StoreException NOT_SUPPORTED if a later release has written it
+     */
     public static MirrorState of(Item item) {
         StoredMap stored = new StoredMap(item.attributes());
         if (stored.number("format") > VERSION) {

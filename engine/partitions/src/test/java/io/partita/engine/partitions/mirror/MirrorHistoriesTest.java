@@ -236,7 +236,7 @@ class MirrorHistoriesTest {
     @ParameterizedTest(name = "seed {0}, {1}")
     @MethodSource("histories")
     void aMirrorComesToEqualItsSourceAndNeverAnswersWrongly(long seed, StreamView view) {
-        Random random = new Random(seed + view.ordinal());
+        Random random = new Random(seed + view.name().hashCode());
         UnrulySource source = source(random, view);
         Follower current = follower(source, random);
         Follower paused = current;

@@ -193,7 +193,7 @@ public final class ChunkCache implements CacheRoom.Tenant {
     }
 
     private static int slot(byte[] key) {
-        return (int) ((KeyOrder.word(key, 0) >>> Byte.SIZE * (Long.BYTES - PREFIX_BYTES)) % SLOTS);
+        return (int) ((KeyOrder.word(key, 0) >>> (Byte.SIZE * (Long.BYTES - PREFIX_BYTES))) % SLOTS);
     }
 
     /**

@@ -31,7 +31,11 @@ public final class KeyCodes {
 
     private final Map<AttributeValue, Long> others = new HashMap<>();
 
-    /** @param adds whether a new value gets a code */
+    /**
+     * The code of a value.
+     *
+     * @param adds whether a new value gets a code
+     */
     public long of(@Nullable AttributeValue value, boolean adds) {
         if (value == null || value == NullValue.NULL) {
             return ValueVector.NULL;

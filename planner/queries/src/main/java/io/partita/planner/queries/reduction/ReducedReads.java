@@ -144,6 +144,7 @@ public final class ReducedReads {
     }
 
     /** Opens an ordinary hash join. The side that is read first may narrow the scan of the other one. */
+    @SuppressWarnings("ArgumentSelectionDefectChecker") // It turns the sides on purpose.
     public Cursor<Row> join(RowNode.HashJoin join, Demand ofLeft, Demand demand) {
         Supplier<Cursor<Row>> left = () -> opener.apply(join.left(), ofLeft);
         Supplier<Cursor<Row>> right = () -> opener.apply(join.right(), demand.ofAllItems());

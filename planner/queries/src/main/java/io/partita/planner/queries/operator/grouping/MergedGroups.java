@@ -19,7 +19,11 @@ public final class MergedGroups {
 
     private MergedGroups() {}
 
-    /** @param states tuples of states, and items that are {@link PageGroups}. It reads and closes them */
+    /**
+     * The results of all groups.
+     *
+     * @param states tuples of states, and items that are {@link PageGroups}. It reads and closes them
+     */
     public static Cursor<Row> open(RowNode.Aggregate node, Cursor<Row> states, ReadContext context) {
         MemoryBound memory = GroupTable.memory(context.execution());
         try (states) {
