@@ -131,12 +131,19 @@ final class MirrorProcessesTest {
     @Test
     void aMistakeFailsTheConnectionWithItsCure() throws Exception {
         run(source.url(), "CREATE TABLE quiet (pk STRING PARTITION KEY)");
+        run(source.url(), "CREATE TABLE keyless (n INT) WITH (stream = 'new')");
         run("jdbc:partita:mem:taken", "CREATE TABLE app (n INT PRIMARY KEY)");
         Map.of(
-                        "mem:?mirrorTables=quiet", "SET (stream = 'new')",
-                        "mem:?mirrorTables=nothing", "nothing cannot be mirrored",
-                        "mem:taken?mirrorTables=app", "that is no mirror",
-                        "mem:?mirrorMaxLag=5", "needs both properties")
+                        "mem:?mirrorTables=quiet",
+                        "SET (stream = 'new')",
+                        "mem:?mirrorTables=nothing",
+                        "nothing of " + address() + " cannot be mirrored",
+                        "mem:?mirrorTables=keyless",
+                        "hidden keys",
+                        "mem:taken?mirrorTables=app",
+                        "that is no mirror",
+                        "mem:?mirrorMaxLag=5",
+                        "needs both properties")
                 .forEach((url, cure) -> assertThatThrownBy(
                                 () -> run("jdbc:partita:" + url + "&mirror=" + address(), "SELECT 1"))
                         .hasMessageContaining(cure));

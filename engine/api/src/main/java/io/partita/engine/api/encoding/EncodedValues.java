@@ -183,7 +183,8 @@ public final class EncodedValues {
         if (left <= 0) {
             return 0;
         }
-        return wordAt(bytes, starts[row] + number * Long.BYTES) & (-1L >>> (Byte.SIZE * Math.max(0, Long.BYTES - left)));
+        return wordAt(bytes, starts[row] + number * Long.BYTES)
+                & (-1L >>> (Byte.SIZE * Math.max(0, Long.BYTES - left)));
     }
 
     /** Eight bytes of an array, the first one lowest. */

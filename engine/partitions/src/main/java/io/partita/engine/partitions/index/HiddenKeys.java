@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -87,5 +88,10 @@ public final class HiddenKeys {
         Map<String, AttributeValue> rest = new HashMap<>(after.attributes());
         rest.keySet().removeIf(name -> isName(name) && before.get(name) == null);
         return rest.equals(before.attributes());
+    }
+
+    /** Whether a key has an attribute that only the rules of a SQL table fill. */
+    public static boolean areIn(KeySchema key) {
+        return key.attributes().stream().anyMatch(attribute -> attribute.name().startsWith(PREFIX));
     }
 }

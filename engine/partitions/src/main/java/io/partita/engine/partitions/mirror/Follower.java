@@ -66,7 +66,9 @@ final class Follower {
             }
         } catch (StoreException failure) {
             throw new StoreException(
-                    failure.code(), "The table " + name + " cannot be mirrored: " + problem(failure), failure);
+                    failure.code(),
+                    "The table " + name + " of " + options.address() + " cannot be mirrored: " + problem(failure),
+                    failure);
         }
     }
 

@@ -16,6 +16,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.partitions.index.HiddenKeys;
 import io.partita.engine.partitions.load.job.EngineParts;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -45,6 +46,11 @@ final class MirrorTable {
     /** Creates the table if it is missing. Its item names it before, so no client ever takes it for an ordinary table. */
     static MirrorTable open(ItemStore store, EngineParts engine, MirrorRecord record, TableDefinition source) {
         if (engine.catalog().refreshed().table(record.table) == null) {
+            if (HiddenKeys.areIn(source.key())
+                    || source.indexes().stream().anyMatch(index -> HiddenKeys.areIn(index.key()))) {
+                throw StoreException.validation(
+                        "it is a SQL table with hidden keys, which a document table cannot keep; copy it with partita copy");
+            }
             TableDefinition definition = TableDefinition.of(record.table, source.key())
                     .withIndexes(source.indexes().stream()
                             .filter(index -> !index.isGlobal())
@@ -110,7 +116,9 @@ final class MirrorTable {
         source = latest;
         table = store.describeTable(record.table);
         for (IndexDefinition index : source.indexes()) {
-            if (index.isGlobal() && table.definition().index(index.name()).isEmpty()) {
+            if (index.isGlobal()
+                    && !HiddenKeys.areIn(index.key())
+                    && table.definition().index(index.name()).isEmpty()) {
                 table = store.updateTable(new TableUpdate.AddIndex(record.table, index));
             }
         }

@@ -152,7 +152,7 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
     private static String incomplete(MirrorState state) {
         return "The mirror " + state.table() + " may lack changes of its source"
                 + (state.problem() == null ? "" : " (" + state.problem() + ")")
-                + "; wait until SHOW MIRRORS says following, or keep the items that it has with DETACH MIRROR FORCE";
+                + "; let a process with its options follow it until SHOW MIRRORS says following, or keep the items that it has with DETACH MIRROR FORCE";
     }
 
     /** Returns false if the follower was faster. */

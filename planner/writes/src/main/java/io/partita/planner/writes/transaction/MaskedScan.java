@@ -1,6 +1,7 @@
 package io.partita.planner.writes.transaction;
 
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.ConditionLimits;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
@@ -26,12 +27,13 @@ import org.jspecify.annotations.Nullable;
 record MaskedScan(Condition unwritten, List<Item> own) {
 
     /** Rows that the store tests one by one are compared with each key. */
-    private static final int MOST_KEYS = 200;
+    private static final int MOST_KEYS = ConditionLimits.MAX_CANDIDATES;
 
     private static final long MOST_OWN_BYTES = 1 << 20;
 
-    /** Returns null if they are too many. */
-    static @Nullable MaskedScan of(KeySchema schema, List<TrackedItem> written, List<Item> own) {
+    /** Returns null if they are too many for one filter, together with that of the scan. */
+    static @Nullable MaskedScan of(
+            KeySchema schema, List<TrackedItem> written, List<Item> own, @Nullable Condition filter) {
         if (written.size() > MOST_KEYS
                 || own.stream().mapToLong(Item::sizeBytes).sum() > MOST_OWN_BYTES) {
             return null;
@@ -53,7 +55,12 @@ record MaskedScan(Condition unwritten, List<Item> own) {
             tests.add(new Condition.Or(
                     keys.stream().map(key -> hasKey(key, paths)).toList()));
         }
-        return new MaskedScan(new Condition.Not(new Condition.And(tests)), own);
+        MaskedScan masked = new MaskedScan(new Condition.Not(new Condition.And(tests)), own);
+        return ConditionLimits.fits(masked.beside(filter), ConditionLimits.MAX_OPERATORS) ? masked : null;
+    }
+
+    private Condition beside(@Nullable Condition filter) {
+        return filter == null ? unwritten : new Condition.And(List.of(filter, unwritten));
     }
 
     private static Condition hasKey(Item key, List<Path> paths) {
@@ -66,8 +73,7 @@ record MaskedScan(Condition unwritten, List<Item> own) {
     Page page(ReadOptions options, Function<ReadOptions, Page> store) {
         PagePosition start = PagePosition.of(options.startKey());
         Condition filter = options.filter();
-        Page stored = store.apply(options.startingAfter(start.storeKey())
-                .withFilter(filter == null ? unwritten : new Condition.And(List.of(filter, unwritten))));
+        Page stored = store.apply(options.startingAfter(start.storeKey()).withFilter(beside(filter)));
         List<Item> rest = own.subList(start.taken(), own.size());
         List<Item> passing = rest.stream()
                 .map(ImageFile::loaded)

@@ -323,7 +323,11 @@ public final class StatementStore implements UndoingStore {
                 : merged(request, List.of());
         Function<ReadOptions, Page> read = options -> stored(request.withOptions(options));
         MaskedScan masked = mayMask(request)
-                ? MaskedScan.of(merged.schema(), before.written(request.table(), null, null), merged.own())
+                ? MaskedScan.of(
+                        merged.schema(),
+                        before.written(request.table(), null, null),
+                        merged.own(),
+                        request.options().filter())
                 : null;
         return masked == null ? merged.page(request.options(), read) : masked.page(request.options(), read);
     }

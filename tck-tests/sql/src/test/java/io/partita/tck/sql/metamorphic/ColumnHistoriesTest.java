@@ -8,7 +8,9 @@ import io.partita.tck.sql.preservation.Answers;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports on cached columns give the rows of reports on items, between commits, in old snapshots, after own writes, in forks and after conversions. */
 final class ColumnHistoriesTest {
@@ -151,6 +154,24 @@ final class ColumnHistoriesTest {
             Answers.run(ample, SCHEMA.toArray(String[]::new));
             for (String report : REPORTS.subList(6, 14)) {
                 assertThat(Answers.run(tight, report)).as(report).isEqualTo(Answers.run(ample, report));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "part, id"})
+    void aReportSeesAnyNumberOfOwnWrites(String key) throws SQLException {
+        try (Connection connection = connect("jdbc:partita:mem:", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (part INT, id INT, v INT, PRIMARY KEY (" + key + "))");
+            statement.execute("INSERT INTO t SELECT i % 7, i, 1 FROM generate_series(1, 1000) g (i)");
+            connection.setAutoCommit(false);
+            for (int written = 1; written <= 210; written++) {
+                statement.execute("UPDATE t SET v = 2 WHERE part = " + written % 7 + " AND id = " + written);
+                try (ResultSet sum = statement.executeQuery("SELECT SUM(v) FROM t WHERE v > 0 AND v <> 5")) {
+                    assertThat(sum.next()).isTrue();
+                    assertThat(sum.getInt(1)).isEqualTo(1_000 + written);
+                }
             }
         }
     }
