@@ -1,7 +1,7 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.StoreLocation;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.open;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.mirror.MirrorSource;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

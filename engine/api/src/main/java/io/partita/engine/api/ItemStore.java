@@ -14,7 +14,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
-import io.partita.engine.api.mirror.Mirrors;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;

@@ -34,6 +34,8 @@ import java.util.regex.Pattern;
 final class HouseRules {
     /** Where a store or a query engine and its threads, clocks and timers are put together. */
     private static final List<String> COMPOSITION_POINTS = List.of(
+            // Its seed only keeps chosen keys from colliding, and no result depends on it.
+            "engine\\.api\\.column\\.KeyTable",
             "engine\\.(partitions\\.embedded|cluster\\.environment)\\.\\w+",
             "engine\\.cluster\\.node\\.SecuredNetwork",
             "engine\\.cache\\.Cache",

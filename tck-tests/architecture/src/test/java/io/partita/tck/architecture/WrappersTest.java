@@ -22,11 +22,11 @@ class WrappersTest {
     /** These offer less on purpose. A prefix has no part in its process, and the shortcuts of a store know nothing of uncommitted work. */
     private static final Map<String, String> WITHHELD = Map.of(
             "PrefixedStore",
-            "archive shareActivity",
+            "archive mirrors shareActivity",
             "DraftStore",
-            "archive shareActivity begin direct readOptimistically count definition knownDefinition describeKeys children draft settle renew ping",
+            "archive mirrors shareActivity begin direct readOptimistically count definition knownDefinition describeKeys children draft settle renew ping",
             "StatementStore",
-            "archive shareActivity begin direct readOptimistically knownDefinition describeKeys children draft settle renew ping"
+            "archive mirrors shareActivity begin direct readOptimistically knownDefinition describeKeys children draft settle renew ping"
                     + " lock commit transactWrite transactGet openSnapshot release catalogWatch attachments rights databaseSettings visibleViews statistics activity backups capacity regions");
 
     @ParameterizedTest

@@ -1,9 +1,9 @@
 package io.partita.shell.server;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;

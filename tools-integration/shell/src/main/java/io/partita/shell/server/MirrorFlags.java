@@ -1,6 +1,6 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.mirror.MirrorSource;
+import io.partita.engine.api.MirrorSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

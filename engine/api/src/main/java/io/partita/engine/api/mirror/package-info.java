@@ -1,7 +1,7 @@
 /**
- * Mirrors: read-only copies of the tables of another endpoint, which their streams keep current.
+ * The state of mirrors: read-only copies of the tables of another endpoint, which their streams keep current.
  *
- * <p>Start at {@link io.partita.engine.api.mirror.Mirrors}.
+ * <p>Start at {@link io.partita.engine.api.mirror.MirrorState}.
  */
 @NullMarked
 package io.partita.engine.api.mirror;

@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.mirror;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.mirror.MirrorState;
 import io.partita.engine.api.mirror.MirrorState.Phase;
 import io.partita.engine.api.request.Page;

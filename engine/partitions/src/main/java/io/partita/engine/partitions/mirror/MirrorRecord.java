@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.mirror;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -10,7 +11,6 @@ import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.mirror.MirrorState;
 import io.partita.engine.api.mirror.MirrorState.Phase;
 import io.partita.engine.api.request.Consumed;

@@ -2,13 +2,13 @@ package io.partita.engine.partitions.mirror;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
+import io.partita.engine.api.Mirrors;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.mirror.MirrorState;
 import io.partita.engine.api.mirror.MirrorState.Phase;
-import io.partita.engine.api.mirror.Mirrors;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
@@ -12,7 +13,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.mirror.MirrorSource;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;

@@ -1,6 +1,6 @@
 package io.partita.engine.server.metrics;
 
-import io.partita.engine.api.mirror.Mirrors;
+import io.partita.engine.api.Mirrors;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.InstantSource;

@@ -69,12 +69,12 @@ public final class ChunkCache implements CacheRoom.Tenant {
         final byte[] from;
         final byte[] to;
         final long since;
-        final @Nullable Chunk chunk;
+        final @Nullable ColumnChunk chunk;
         final List<Noted> changes = new ArrayList<>(0);
         long heapBytes;
         long usedAt;
 
-        Span(byte[] from, byte[] to, long since, @Nullable Chunk chunk) {
+        Span(byte[] from, byte[] to, long since, @Nullable ColumnChunk chunk) {
             this.from = from;
             this.to = to;
             this.since = since;
@@ -89,7 +89,8 @@ public final class ChunkCache implements CacheRoom.Tenant {
 
     /** What a reader finds at a key: the range to read, and perhaps its chunk with the changes that the reader sees. */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Found(byte[] from, byte[] to, @Nullable Chunk chunk, List<WriteBatch.Change> changes, int epoch) {}
+    private record Found(
+            byte[] from, byte[] to, @Nullable ColumnChunk chunk, List<WriteBatch.Change> changes, int epoch) {}
 
     public ChunkCache(CacheRoom room) {
         this.room = room;
@@ -98,7 +99,7 @@ public final class ChunkCache implements CacheRoom.Tenant {
     /** The first items of a range within one keyspace, in a state that does not change. */
     public ChunkRows rows(OrderedReads state, long version, byte[] from, byte[] to, ChunkShape shape) {
         Found found = find(from, to, version);
-        Chunk known = found.chunk;
+        ColumnChunk known = found.chunk;
         if (known != null && known.has(shape)) {
             return new ChunkRows(known, shape, from, to, found.changes);
         }
@@ -112,7 +113,7 @@ public final class ChunkCache implements CacheRoom.Tenant {
         // Where a second report wants other columns, a third one will too, and each would read all rows again.
         boolean widens = known != null && !known.columns.keySet().containsAll(shape.paths()) && room.isAmple();
         Set<Path> kept = isSame ? Objects.requireNonNull(known).columns.keySet() : Set.of();
-        Chunk chunk = Chunk.read(
+        ColumnChunk chunk = ColumnChunk.read(
                 state, found.from, found.to, shape.with(List.copyOf(paths)), path -> widens && !kept.contains(path));
         if (isSame) {
             // The same items end a chunk at the same key.
@@ -147,7 +148,7 @@ public final class ChunkCache implements CacheRoom.Tenant {
         return before != null && before.getValue().holds(key) ? before.getValue() : null;
     }
 
-    private synchronized void offer(Chunk chunk, long version, int itsEpoch) {
+    private synchronized void offer(ColumnChunk chunk, long version, int itsEpoch) {
         Map.Entry<byte[], Span> last = spans.lowerEntry(chunk.to);
         Span span = last == null || KeyOrder.compare(last.getValue().to, chunk.from) <= 0 ? null : last.getValue();
         long stamp = stamps[slot(chunk.from)];

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The items of a range in the state of a reader: those of a chunk, with later changes in the places of the rows that they mask. For one thread. */
 public final class ChunkRows {
 
-    private final Chunk chunk;
+    private final ColumnChunk chunk;
     private final ChunkShape shape;
     private final byte[] from;
     private final byte[] to;
@@ -44,7 +44,7 @@ public final class ChunkRows {
     private long @Nullable [] sizes;
 
     /** @param limit at which the range ends, unless the chunk ends earlier */
-    ChunkRows(Chunk chunk, ChunkShape shape, byte[] from, byte[] limit, List<WriteBatch.Change> changes) {
+    ChunkRows(ColumnChunk chunk, ChunkShape shape, byte[] from, byte[] limit, List<WriteBatch.Change> changes) {
         this.chunk = chunk;
         this.shape = shape;
         this.from = from;
@@ -57,7 +57,7 @@ public final class ChunkRows {
 
     /** The first items of a range that has an end, without a cache. */
     public static ChunkRows read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape) {
-        return new ChunkRows(Chunk.read(state, from, to, shape, path -> false), shape, from, to, List.of());
+        return new ChunkRows(ColumnChunk.read(state, from, to, shape, path -> false), shape, from, to, List.of());
     }
 
     /** The same range after further puts and deletes. */

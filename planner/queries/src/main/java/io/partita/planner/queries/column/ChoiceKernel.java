@@ -23,7 +23,7 @@ final class ChoiceKernel implements VectorKernel {
 
     /** The values that an operand gives to some rows. */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Share(CodeMemo memo, ValueVector values, int[] rows) {}
+    private record TakenRows(CodeMemo memo, ValueVector values, int[] rows) {}
 
     ChoiceKernel(List<VectorExpression> operands, boolean isCase, VectorMemory memory) {
         this.operands = operands;
@@ -34,8 +34,8 @@ final class ChoiceKernel implements VectorKernel {
 
     @Override
     public ValueVector of(RowBatch batch) {
-        List<Share> shares = shares(batch);
-        for (Share share : shares) {
+        List<TakenRows> shares = shares(batch);
+        for (TakenRows share : shares) {
             if (share.values.coding() instanceof NumberCoding numbers) {
                 coder.expect(numbers);
             }
@@ -43,7 +43,7 @@ final class ChoiceKernel implements VectorKernel {
         long[] codes = BatchArrays.longs(batch.size());
         Arrays.fill(codes, ValueVector.NULL);
         do {
-            for (Share share : shares) {
+            for (TakenRows share : shares) {
                 long[] own = coded(share);
                 for (int i = 0; i < own.length; i++) {
                     codes[share.rows[i]] = own[i];
@@ -61,15 +61,15 @@ final class ChoiceKernel implements VectorKernel {
         return isRenewed;
     }
 
-    private long[] coded(Share share) {
+    private long[] coded(TakenRows share) {
         if (coder.coding() instanceof NumberCoding own && share.values.coding() instanceof NumberCoding) {
             return own.codesOf(share.values);
         }
         return share.memo.map(share.values, row -> coder.code(share.values.value(row)));
     }
 
-    private List<Share> shares(RowBatch batch) {
-        List<Share> shares = new ArrayList<>();
+    private List<TakenRows> shares(RowBatch batch) {
+        List<TakenRows> shares = new ArrayList<>();
         int[] open = null;
         RowBatch rest = batch;
         for (int place = 0; place < operands.size() && rest.size() > 0; place++) {
@@ -80,7 +80,7 @@ final class ChoiceKernel implements VectorKernel {
             place += isCondition ? 1 : 0;
             if (rows.length > 0) {
                 ValueVector chosen = isCondition ? operands.get(place).of(rest.keep(rows)) : values.vector(rows);
-                shares.add(new Share(memos.get(place), chosen, RowBatch.among(open, rows)));
+                shares.add(new TakenRows(memos.get(place), chosen, RowBatch.among(open, rows)));
             }
             int[] others = ValueVector.rowsWithout(takes, 1);
             open = RowBatch.among(open, others);

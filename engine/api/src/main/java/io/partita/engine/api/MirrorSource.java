@@ -1,6 +1,5 @@
-package io.partita.engine.api.mirror;
+package io.partita.engine.api;
 
-import io.partita.engine.api.ItemStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** All items of a range in one state: their keys, their sizes, and some columns. Immutable. */
-final class Chunk {
+final class ColumnChunk {
 
     /** Of the stored items. */
     private static final int MOST_BYTES = 1 << 20;
@@ -36,7 +36,7 @@ final class Chunk {
     final int generation;
     final Map<Path, PackedColumn> columns;
 
-    private Chunk(
+    private ColumnChunk(
             byte[] from, byte[] to, List<byte[]> keys, List<Item> items, ChunkShape shape, Predicate<Path> further) {
         long[] each = items.stream().mapToLong(Item::sizeBytes).toArray();
         this.from = from;
@@ -71,14 +71,14 @@ final class Chunk {
      *
      * @param further chooses more columns among the short attributes of its first item
      */
-    static Chunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape, Predicate<Path> further) {
+    static ColumnChunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape, Predicate<Path> further) {
         List<byte[]> keys = new ArrayList<>();
         List<Item> items = new ArrayList<>();
         long bytes = 0;
         try (OrderedStore.Entries entries = state.range(from, to, false)) {
             while (entries.next()) {
                 if (items.size() == RowBatch.ROWS || bytes >= MOST_BYTES) {
-                    return new Chunk(from, entries.key(), keys, items, shape, further);
+                    return new ColumnChunk(from, entries.key(), keys, items, shape, further);
                 }
                 byte[] stored = entries.value();
                 bytes += stored.length;
@@ -86,11 +86,11 @@ final class Chunk {
                 items.add(shape.item(stored));
             }
         }
-        return new Chunk(from, to, keys, items, shape, further);
+        return new ColumnChunk(from, to, keys, items, shape, further);
     }
 
     /** Takes the other columns of a chunk of the same items, before any other thread sees this one. */
-    void adopt(Chunk other) {
+    void adopt(ColumnChunk other) {
         other.columns.forEach(columns::putIfAbsent);
     }
 

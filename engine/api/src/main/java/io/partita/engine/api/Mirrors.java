@@ -1,5 +1,6 @@
-package io.partita.engine.api.mirror;
+package io.partita.engine.api;
 
+import io.partita.engine.api.mirror.MirrorState;
 import java.util.List;
 
 /** The mirrors of an engine in this process. Safe for any number of threads. */
