@@ -111,7 +111,7 @@ public final class FileImport implements Closeable {
                         statement.executeQuery("SHOW CREATE TABLE " + statement.enquoteIdentifier(table, true))) {
             boolean isDocumentTable = false;
             while (definition.next()) {
-                isDocumentTable |= definition.getString(1).contains("PARTITION KEY");
+                isDocumentTable |= definition.getString("statement").contains("PARTITION KEY");
             }
             return isDocumentTable;
         }
