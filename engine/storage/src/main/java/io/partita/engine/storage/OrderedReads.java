@@ -1,7 +1,5 @@
 package io.partita.engine.storage;
 
-import io.partita.engine.storage.chunk.ChunkRows;
-import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package io.partita.engine.consensus.disk;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.storage.ChunkRows;
+import io.partita.engine.storage.ChunkShape;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.chunk.ChunkRows;
-import io.partita.engine.storage.chunk.ChunkShape;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,13 +2,13 @@ package io.partita.engine.storage.heap;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.storage.CacheRoom;
+import io.partita.engine.storage.ChunkCache;
+import io.partita.engine.storage.ChunkRows;
+import io.partita.engine.storage.ChunkShape;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.chunk.CacheRoom;
-import io.partita.engine.storage.chunk.ChunkCache;
-import io.partita.engine.storage.chunk.ChunkRows;
-import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

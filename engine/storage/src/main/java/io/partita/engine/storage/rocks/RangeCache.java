@@ -1,7 +1,7 @@
 package io.partita.engine.storage.rocks;
 
+import io.partita.engine.storage.CacheRoom;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.chunk.CacheRoom;
 import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayDeque;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.partita.engine.storage.rocks;
 
+import io.partita.engine.storage.ChunkRows;
+import io.partita.engine.storage.ChunkShape;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.chunk.ChunkRows;
-import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.storage.ChunkCache;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.chunk.ChunkCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.partita.engine.storage.rocks;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import io.partita.engine.storage.CacheRoom;
+import io.partita.engine.storage.ChunkCache;
 import io.partita.engine.storage.StoreBudget;
-import io.partita.engine.storage.chunk.CacheRoom;
-import io.partita.engine.storage.chunk.ChunkCache;
 import java.util.HashMap;
 import java.util.Map;
 import org.rocksdb.HyperClockCache;

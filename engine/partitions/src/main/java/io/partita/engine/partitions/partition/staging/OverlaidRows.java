@@ -1,11 +1,11 @@
 package io.partita.engine.partitions.partition.staging;
 
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.storage.ChunkRows;
+import io.partita.engine.storage.ChunkShape;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.chunk.ChunkRows;
-import io.partita.engine.storage.chunk.ChunkShape;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import io.partita.engine.api.column.BatchArrays;
 import io.partita.engine.api.column.PackedColumn;
@@ -7,8 +7,6 @@ import io.partita.engine.api.column.ValueSource;
 import io.partita.engine.api.column.ValueVector;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.storage.OrderedReads;
-import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayList;
 import java.util.Arrays;

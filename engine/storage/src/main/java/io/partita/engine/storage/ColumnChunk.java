@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import io.partita.engine.api.column.PackedCodes;
 import io.partita.engine.api.column.PackedColumn;
@@ -8,8 +8,6 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ItemSize;
-import io.partita.engine.storage.OrderedReads;
-import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

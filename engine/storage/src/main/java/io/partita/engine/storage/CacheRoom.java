@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,9 +1,7 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.expression.Path;
-import io.partita.engine.storage.OrderedReads;
-import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayList;
 import java.util.Arrays;

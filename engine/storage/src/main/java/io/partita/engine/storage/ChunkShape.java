@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Path;

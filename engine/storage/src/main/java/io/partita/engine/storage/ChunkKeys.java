@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import java.util.Arrays;
 import java.util.List;

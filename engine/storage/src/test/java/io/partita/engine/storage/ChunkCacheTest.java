@@ -1,4 +1,4 @@
-package io.partita.engine.storage.chunk;
+package io.partita.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +7,6 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.storage.OrderedReads;
-import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.StoreBudget;
-import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.heap.HeapStore;
 import io.partita.engine.storage.rocks.RocksStore;
 import io.partita.tck.fixtures.Seeds;
