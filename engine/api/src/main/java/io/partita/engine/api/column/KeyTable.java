@@ -16,7 +16,7 @@ public final class KeyTable {
 
     private final int width;
 
-    /** Nobody can choose keys that collide. The numbers of keys do not depend on it. */
+    /** It keeps a client from choosing keys that collide. The numbers of keys do not depend on it. */
     private final long seed = ThreadLocalRandom.current().nextLong();
 
     /** A hash table with linear probing. A slot holds the number of a key plus 1, or 0. */

@@ -5,6 +5,7 @@ import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.BatchPage;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes items of the rows of a page's batches. For one thread. */
@@ -22,7 +23,7 @@ final class PageItems {
     PageItems(BatchPage page) {
         this.page = page;
         this.columns = new ItemColumns(page.paths());
-        this.all = RowBatch.range(0, page.paths().size());
+        this.all = IntStream.range(0, page.paths().size()).toArray();
     }
 
     ItemColumns columns() {

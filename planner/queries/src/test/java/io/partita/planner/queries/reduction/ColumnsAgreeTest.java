@@ -3,12 +3,14 @@ package io.partita.planner.queries.reduction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.column.BatchArrays;
+import io.partita.engine.api.column.RowBatch;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.reduction.BatchPage;
+import io.partita.planner.queries.column.BatchScalars;
 import io.partita.planner.queries.memory.MemoryBound;
 import io.partita.planner.queries.operator.grouping.Accumulator;
 import io.partita.planner.queries.operator.grouping.Aggregation;
@@ -18,6 +20,7 @@ import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.function.FunctionLibrary;
+import io.partita.planner.values.row.ItemRow;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.session.Execution;
 import io.partita.planner.values.session.SessionOptions;
@@ -34,6 +37,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -42,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a page gives a result on batches, rows give the same one. Where batches fail or warn, the engine takes rows. */
 final class ColumnsAgreeTest {
@@ -139,6 +144,19 @@ final class ColumnsAgreeTest {
         }
         assertThat(results).isGreaterThan(PLANS / 2);
         assertThat(needlessFailures).isLessThan(PLANS / 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {63, 64, 65, 200})
+    void aWideItemStaysWholeWhenTheArraysOfABatchServeAgain(int width) {
+        List<String> names = IntStream.range(0, width).mapToObj(i -> "a" + i).toList();
+        Map<String, AttributeValue> values = names.stream().collect(Collectors.toMap(name -> name, AttributeValue::of));
+        BatchPage page = new ListedBatches(
+                List.of(Item.of(values)), names.stream().map(Path::of).toList(), 1, arrays);
+        BatchScalars scalars = BatchScalars.ofItems(page, new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC));
+        RowBatch batch = Objects.requireNonNull(page.next());
+        assertThat(BatchArrays.ints(width)).containsOnly(0);
+        assertThat(((ItemRow) scalars.row(batch, 0)).item().attributes()).isEqualTo(values);
     }
 
     @Test

@@ -204,7 +204,7 @@ public final class LeafAccess {
         return (counted ? Math.max(units, leastUnits(scan)) : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
     }
 
-    /** Nobody pays for the units of such a scan, so only its time counts. */
+    /** The units of such a scan are not billed, so only its time counts. */
     private boolean isOnColumns(AccessPath.SegmentedScan scan) {
         return estimator.hasColumns()
                 && options.scansFreely()
