@@ -33,6 +33,8 @@ import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
 import io.partita.parser.syntax.Statement.Truncate;
 import io.partita.parser.syntax.Statement.Update;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Statements: which one it is, and the ones that are made of words and names alone. */
@@ -324,9 +326,13 @@ final class StatementDispatch {
     }
 
     private void explain(Explain explain) {
+        List<String> options = new ArrayList<>(explain.idleOptions());
+        if (explain.format() != ExplainFormat.TEXT) {
+            options.add(0, "FORMAT " + explain.format());
+        }
         sql.add("EXPLAIN ")
                 .addIf(explain.analyze(), "ANALYZE ")
-                .addIf(explain.format() != ExplainFormat.TEXT, "(FORMAT " + explain.format() + ") ");
+                .addIf(!options.isEmpty(), "(" + String.join(", ", options) + ") ");
         statement(explain.statement());
     }
 

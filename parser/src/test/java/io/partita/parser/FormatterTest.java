@@ -75,8 +75,8 @@ class FormatterTest {
                     with /*+ CONSISTENT */ t as (select 1) (select 2) union select 3 | WITH t AS (SELECT 1) (SELECT /*+ CONSISTENT */ 2) UNION SELECT 3
                     rollback work to savepoint a                 | ROLLBACK TO a
                     explain (format text) select 1               | EXPLAIN SELECT 1
-                    explain (format xml, analyze, costs false) select 1 | EXPLAIN ANALYZE (FORMAT XML) SELECT 1
-                    explain (analyze false, verbose) delete from t | EXPLAIN DELETE FROM t
+                    explain (format xml, analyze on, costs off) select 1 | EXPLAIN ANALYZE (FORMAT XML, COSTS FALSE) SELECT 1
+                    explain (analyze false, verbose) delete from t | EXPLAIN (VERBOSE) DELETE FROM t
                     create table t (a int, primary key (a))      | CREATE TABLE t (a INT, PRIMARY KEY (a))
                     create table t (a time (3) with time zone)   | CREATE TABLE t (a TIMETZ(3))
                     desc table t                                 | DESCRIBE t

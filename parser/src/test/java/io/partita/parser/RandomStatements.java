@@ -99,7 +99,13 @@ final class RandomStatements {
         return switch (dice.number(4)) {
             case 0 -> expressions.withoutParameters(this::definition);
             case 1 -> dice.chance(20) ? backup() : dice.chance(10) ? copy() : session();
-            case 2 -> new Explain(dice.chance(50), dice.pick(ExplainFormat.values()), data(), NONE);
+            case 2 ->
+                new Explain(
+                        dice.chance(50),
+                        dice.pick(ExplainFormat.values()),
+                        dice.chance(20) ? List.of("COSTS FALSE", "VERBOSE") : List.of(),
+                        data(),
+                        NONE);
             default -> data();
         };
     }

@@ -54,7 +54,7 @@ explain
 
 explainOption
     : FORMAT (TEXT | JSON | IDENTIFIER)
-    | (ANALYZE | IDENTIFIER) (TRUE | FALSE)?
+    | (ANALYZE | IDENTIFIER) truth = (TRUE | FALSE | ON | IDENTIFIER)?
     ;
 
 // ---- queries ----

@@ -709,8 +709,14 @@ public sealed interface Statement extends Node {
 
     // ---- everything else ----
 
-    record Explain(boolean analyze, ExplainFormat format, Statement statement, Position position)
-            implements Statement {}
+    /** @param idleOptions those of PostgreSQL, such as {@code COSTS FALSE}, which change no plan */
+    record Explain(
+            boolean analyze, ExplainFormat format, List<String> idleOptions, Statement statement, Position position)
+            implements Statement {
+        public Explain {
+            idleOptions = List.copyOf(idleOptions);
+        }
+    }
 
     enum ExplainFormat {
         TEXT,

@@ -72,6 +72,9 @@ public final class ChunkCache implements CacheRoom.Tenant {
         long heapBytes;
         long usedAt;
 
+        /** That of the last reader of the whole chunk, which serves the next one that sees as many changes. */
+        volatile @Nullable ChunkMask mask;
+
         Span(byte[] from, byte[] to, long since, @Nullable ColumnChunk chunk) {
             this.from = from;
             this.to = to;
@@ -88,7 +91,12 @@ public final class ChunkCache implements CacheRoom.Tenant {
     /** What a reader finds at a key: the range to read, and perhaps its chunk with the changes that the reader sees. */
     @SuppressWarnings("ArrayRecordComponent")
     private record Found(
-            byte[] from, byte[] to, @Nullable ColumnChunk chunk, List<WriteBatch.Change> changes, int epoch) {}
+            byte[] from,
+            byte[] to,
+            @Nullable ColumnChunk chunk,
+            List<WriteBatch.Change> changes,
+            int epoch,
+            @Nullable Span span) {}
 
     public ChunkCache(CacheRoom room) {
         this.room = room;
@@ -99,7 +107,11 @@ public final class ChunkCache implements CacheRoom.Tenant {
         Found found = find(from, to, version);
         ColumnChunk known = found.chunk;
         if (known != null && known.has(shape)) {
-            return new ChunkRows(known, shape, from, to, found.changes);
+            return new ChunkRows(
+                    !found.changes.isEmpty() && ChunkMask.covers(known, from, to)
+                            ? mask(Objects.requireNonNull(found.span), known, shape, found.changes)
+                            : new ChunkMask(known, shape, from, to, found.changes),
+                    shape);
         }
         boolean isSame = known != null && known.generation == shape.generation() && found.changes.isEmpty();
         Set<Path> paths = new LinkedHashSet<>(shape.paths());
@@ -123,22 +135,41 @@ public final class ChunkCache implements CacheRoom.Tenant {
         }
         // A span may have grown so much that its first chunk ends before the range.
         return KeyOrder.compare(from, chunk.to) < 0
-                ? new ChunkRows(chunk, shape, from, to, List.of())
+                ? ChunkRows.of(chunk, shape, from, to)
                 : ChunkRows.read(state, from, to, shape);
+    }
+
+    private ChunkMask mask(Span span, ColumnChunk chunk, ChunkShape shape, List<WriteBatch.Change> visible) {
+        ChunkMask mask = span.mask;
+        if (mask == null || mask.changes.size() != visible.size()) {
+            mask = new ChunkMask(chunk, shape, span.from, span.to, visible);
+            keep(span, mask);
+        }
+        return mask;
+    }
+
+    private synchronized void keep(Span span, ChunkMask mask) {
+        int bytes = span.mask == null ? ChunkMask.HEAP_BYTES : 0;
+        if (spans.get(span.from) == span && room.fits(bytes)) {
+            span.mask = mask;
+            span.heapBytes += bytes;
+            room.hold(bytes);
+        }
     }
 
     private synchronized Found find(byte[] from, byte[] to, long version) {
         Span span = spanOf(from);
         if (span == null) {
             byte[] next = spans.higherKey(from);
-            return new Found(from, next != null && KeyOrder.compare(next, to) < 0 ? next : to, null, List.of(), epoch);
+            return new Found(
+                    from, next != null && KeyOrder.compare(next, to) < 0 ? next : to, null, List.of(), epoch, null);
         }
         span.usedAt = room.advance(span.heapBytes);
         List<WriteBatch.Change> visible = new ArrayList<>(0);
         for (int i = 0; i < span.changes.size() && span.changes.get(i).stamp <= version; i++) {
             visible.add(span.changes.get(i).change);
         }
-        return new Found(span.from, span.to, span.since <= version ? span.chunk : null, visible, epoch);
+        return new Found(span.from, span.to, span.since <= version ? span.chunk : null, visible, epoch, span);
     }
 
     private @Nullable Span spanOf(byte[] key) {

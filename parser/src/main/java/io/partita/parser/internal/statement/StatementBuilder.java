@@ -25,6 +25,8 @@ import io.partita.parser.syntax.Statement.ShowSequences;
 import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -157,16 +159,28 @@ final class StatementBuilder {
     private Explain explain(PartitaParser.ExplainContext context) {
         boolean analyzes = context.ANALYZE() != null;
         ExplainFormat format = ExplainFormat.TEXT;
+        List<String> idle = new ArrayList<>();
         for (PartitaParser.ExplainOptionContext option : context.explainOption()) {
-            switch (option.getStart().getText().toUpperCase(Locale.ROOT)) {
+            String name = option.getStart().getText().toUpperCase(Locale.ROOT);
+            switch (name) {
                 case "FORMAT" -> format = format(option.getStop());
-                case "ANALYZE" -> analyzes = option.FALSE() == null;
-                // PostgreSQL's tools offer these. A plan has the same details with and without them.
-                case "VERBOSE", "COSTS", "SETTINGS", "BUFFERS", "WAL", "TIMING", "SUMMARY" -> {}
+                case "ANALYZE" -> analyzes = isOn(option.truth);
+
+                case "VERBOSE", "COSTS", "SETTINGS", "BUFFERS", "WAL", "TIMING", "SUMMARY" ->
+                    idle.add(isOn(option.truth) ? name : name + " FALSE");
                 default -> throw source.failure(option.getStart(), "the options of EXPLAIN are ANALYZE and FORMAT");
             }
         }
-        return new Explain(analyzes, format, data(context.dataStatement()), source.position(context));
+        return new Explain(analyzes, format, idle, data(context.dataStatement()), source.position(context));
+    }
+
+    private boolean isOn(@Nullable Token truth) {
+        return truth == null
+                || switch (truth.getText().toUpperCase(Locale.ROOT)) {
+                    case "TRUE", "ON" -> true;
+                    case "FALSE", "OFF" -> false;
+                    default -> throw source.failure(truth, "an option of EXPLAIN is TRUE, FALSE, ON or OFF");
+                };
     }
 
     private ExplainFormat format(Token name) {

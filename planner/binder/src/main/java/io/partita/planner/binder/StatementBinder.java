@@ -157,6 +157,9 @@ public final class StatementBinder {
         if (explain.statement() instanceof Statement.Explain inner) {
             throw BindingRefusals.invalid("EXPLAIN cannot be explained", inner.position());
         }
+        if (!explain.idleOptions().isEmpty()) {
+            binding.warnWithoutEffect("EXPLAIN (" + String.join(", ", explain.idleOptions()) + ")");
+        }
         return new Explained(explainable(explain.statement()), explain.analyze(), explain.format());
     }
 

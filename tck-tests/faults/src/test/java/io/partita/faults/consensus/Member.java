@@ -41,7 +41,7 @@ final class Member {
     Member(SimulatedSet set, int site) {
         this.set = set;
         this.site = site;
-        this.store = new MemberStore(set.id());
+        this.store = new MemberStore(set.id(), set.defect());
         this.applying = new Applying(log, store);
         this.followers = new Followers(set);
     }

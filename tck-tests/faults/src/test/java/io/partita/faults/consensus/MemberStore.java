@@ -9,6 +9,7 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.open.OrderedStores;
+import io.partita.faults.defect.Defect;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,12 +22,14 @@ final class MemberStore {
     private static final long NUMBERS = 1_024;
 
     private final int replicaSetId;
+    private final Defect defect;
     private OrderedStore flushed = OrderedStores.inMemory();
     private Replica replica;
 
-    MemberStore(int replicaSetId) {
+    MemberStore(int replicaSetId, Defect defect) {
+        this.defect = defect;
         this.replicaSetId = replicaSetId;
-        this.replica = Replica.open(OrderedStores.inMemory(), replicaSetId);
+        this.replica = Replica.open(defect.store(OrderedStores.inMemory()), replicaSetId);
     }
 
     /** The index of the last entry that was applied. */
@@ -64,7 +67,7 @@ final class MemberStore {
 
     /** What a crash leaves. */
     void reopen() {
-        replica = Replica.open(copy(flushed), replicaSetId);
+        replica = Replica.open(defect.store(copy(flushed)), replicaSetId);
     }
 
     /** Takes a snapshot of another member for its own. */

@@ -23,6 +23,11 @@ public interface Defect {
         return sound;
     }
 
+    /** What a replica keeps its data in. */
+    default OrderedStore store(OrderedStore sound) {
+        return sound;
+    }
+
     /** What is sent to a follower that has fallen behind the log. */
     default OrderedStore snapshot(OrderedStore sound) {
         return sound;

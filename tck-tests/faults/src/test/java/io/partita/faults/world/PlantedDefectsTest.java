@@ -31,6 +31,7 @@ import io.partita.faults.defect.TimelessMove;
 import io.partita.faults.defect.UnawaitedIndex;
 import io.partita.faults.defect.UncheckedLocks;
 import io.partita.faults.defect.UnclosedCut;
+import io.partita.faults.defect.UnmaskedChanges;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
@@ -76,6 +77,7 @@ final class PlantedDefectsTest {
                 planted(new ForgottenTokens(), 196, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 211, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 98, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new UnmaskedChanges(), 1, Focus.TRANSACTIONS, "The columns of a snapshot"),
                 planted(new DoubleCommit(), 3, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(
                         new SecondFounding(),

@@ -17,16 +17,22 @@ public final class ItemText {
 
     /** Plain JSON, with the types beside the attributes where plain JSON has none for them. */
     public static String plain(Map<?, ?> item) {
-        return plain(item, List.of());
+        return plain(item, List.of(), List.of());
     }
 
-    /** Plain JSON that also tells an import to leave the values of some attributes as they are. */
-    public static String plain(Map<?, ?> item, List<String> stored) {
+    /**
+     * Plain JSON with further hints for an import.
+     *
+     * @param stored the attributes whose values it leaves as they are
+     * @param jsonNulls the attributes whose null is that of JSON
+     */
+    public static String plain(Map<?, ?> item, List<String> stored, List<String> jsonNulls) {
         if (item.containsKey(TypeHints.NAME)) {
             return DynamoText.of(item);
         }
         Map<Object, @Nullable Object> hints = new LinkedHashMap<>();
         stored.forEach(name -> hints.put(name, TypeHints.STORED));
+        jsonNulls.forEach(name -> hints.put(name, TypeHints.JSON));
         if (TypeHints.of(item) instanceof Map<?, ?> types) {
             hints.putAll(types);
         }

@@ -1,5 +1,6 @@
 package io.partita.shell.json;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,10 @@ final class TypeHints {
     /** Marks a value that an import must not convert to the type of its column. */
     static final String STORED = "stored";
 
-    private static final Set<String> TYPES = Set.of("B", "SS", "NS", "BS", STORED);
+    /** Marks the null of a JSON column that is not SQL's NULL. */
+    static final String JSON = "json";
+
+    private static final Set<String> TYPES = Set.of("B", "SS", "NS", "BS", STORED, JSON);
 
     private TypeHints() {}
 
@@ -59,7 +63,9 @@ final class TypeHints {
      * @throws IllegalArgumentException if the value cannot be of the type
      */
     static @Nullable Object apply(Object hint, @Nullable Object value) {
-        if (value == null || hint.equals(STORED)) {
+        if (hint.equals(JSON)) {
+            return value == null ? "null".getBytes(StandardCharsets.UTF_8) : value;
+        } else if (value == null || hint.equals(STORED)) {
             return value;
         } else if (hint instanceof Map<?, ?> hints) {
             return applyAll(hints, value);

@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,10 @@ public final class Exporter {
     private final CsvPrinter printer;
     private final CsvLosses losses = new CsvLosses();
     private final Set<String> noted = new HashSet<>();
+
+    /** The columns in which JSON's null has become NULL. */
+    private final Set<String> lostNulls = new TreeSet<>();
+
     private long expectedRows = -1;
     private long rows;
 
@@ -113,7 +118,11 @@ public final class Exporter {
         while (result.next()) {
             printer.row(reader.cells());
             for (int i = 0; i < labels.size(); i++) {
-                losses.add(labels.get(i), stored.getStored(i + 1));
+                if (reader.isJsonNull(i + 1)) {
+                    lostNulls.add(labels.get(i));
+                } else {
+                    losses.add(labels.get(i), stored.getStored(i + 1));
+                }
             }
             wroteRow();
         }
@@ -132,26 +141,47 @@ public final class Exporter {
         }
         while (result.next()) {
             if (ofWholeItems != null && stored.getStored(1) instanceof Map<?, ?> whole) {
-                write(whole, form, ofWholeItems.in(whole));
+                write(whole, form, ofWholeItems.in(whole), List.of());
                 continue;
             }
             Map<String, @Nullable Object> item = new LinkedHashMap<>();
+            List<String> jsonNulls = new ArrayList<>();
             for (int i = 0; i < labels.size(); i++) {
                 Object value = stored.getStored(i + 1);
                 if (value != null || !stored.wasMissing()) {
-                    boolean isJsonNull =
-                            form != FileForm.DYNAMODB_JSON && value instanceof byte[] && reader.isJsonNull(i + 1);
-                    item.put(labels.get(i), isJsonNull ? null : value);
+                    item.put(labels.get(i), value);
+                }
+                if (reader.isJsonNull(i + 1)) {
+                    jsonNulls.add(labels.get(i));
                 }
             }
-            write(item, form, List.of());
+            write(item, form, List.of(), jsonNulls);
         }
     }
 
-    private void write(Map<?, ?> item, FileForm form, List<String> stored) throws IOException {
-        output.append(form == FileForm.DYNAMODB_JSON ? ItemText.dynamo(item) : ItemText.plain(item, stored))
+    /** The rows of a Parquet file are first written as plain JSON. */
+    private void write(Map<?, ?> item, FileForm form, List<String> stored, List<String> jsonNulls) throws IOException {
+        if (form == FileForm.PARQUET) {
+            lostNulls.addAll(jsonNulls);
+        }
+        output.append(
+                        form == FileForm.DYNAMODB_JSON
+                                ? ItemText.dynamo(item)
+                                : ItemText.plain(
+                                        withNulls(item, jsonNulls),
+                                        stored,
+                                        form == FileForm.PARQUET ? List.of() : jsonNulls))
                 .append('\n');
         wroteRow();
+    }
+
+    private static Map<?, ?> withNulls(Map<?, ?> item, List<String> names) {
+        if (names.isEmpty()) {
+            return item;
+        }
+        Map<Object, @Nullable Object> plain = new LinkedHashMap<>(item);
+        names.forEach(name -> plain.put(name, null));
+        return plain;
     }
 
     /**
@@ -172,16 +202,17 @@ public final class Exporter {
 
     /** @param first the columns with which the header of CSV begins */
     private long items(String table, String sql, FileForm form, List<String> first) throws SQLException, IOException {
-        JsonColumns json =
-                form == FileForm.DYNAMODB_JSON ? new JsonColumns(Set.of()) : JsonColumns.of(connection, table);
+        JsonColumns json = JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
             ConvertedValues converted = new ConvertedValues(connection, table);
-            forEachItem(sql, item -> write(json.withNulls(item), form, converted.in(item)));
+            forEachItem(sql, item -> write(item, form, converted.in(item), json.withNull(item)));
         } else {
             List<String> columns = attributes(table, sql, first);
             printer.columns(columns);
             forEachItem(sql, stored -> {
-                Map<?, ?> item = json.withNulls(stored);
+                List<String> jsonNulls = json.withNull(stored);
+                lostNulls.addAll(jsonNulls);
+                Map<?, ?> item = withNulls(stored, jsonNulls);
                 printer.row(cells(json.quoted(item), columns));
                 item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();
@@ -195,6 +226,8 @@ public final class Exporter {
         checkOutput();
         printer.notes().forEach(progress::note);
         losses.notes().forEach(progress::note);
+        lostNulls.forEach(name -> progress.note("column " + name
+                + " has JSON's null, which an import of this file may read as NULL; export as .jsonl to keep it"));
     }
 
     private interface ItemAction {

@@ -30,8 +30,7 @@ public record FileExport(Connection connection, String table, String query, bool
             return writeText(form, target, progress);
         }
         long[] count = new long[1];
-        try (SourceFile rows =
-                SourceFile.copyOf("rows", copy -> count[0] = writeText(FileForm.JSONL, copy, progress))) {
+        try (SourceFile rows = SourceFile.copyOf("rows", copy -> count[0] = writeText(form, copy, progress))) {
             ParquetFile.write(rows, declared(), target, progress);
         }
         return count[0];

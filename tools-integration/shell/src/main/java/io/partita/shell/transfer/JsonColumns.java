@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -46,18 +47,12 @@ record JsonColumns(Set<String> names) {
         return quoted;
     }
 
-    /** The item with NULL for JSON's null, which the dialect postgresql stores as a binary. */
-    Map<?, ?> withNulls(Map<?, ?> item) {
-        if (names.isEmpty()) {
-            return item;
-        }
-        Map<Object, @Nullable Object> plain = new LinkedHashMap<>(item);
-        for (String name : names) {
-            if (item.get(name) instanceof byte[] bytes
-                    && Arrays.equals(bytes, "null".getBytes(StandardCharsets.UTF_8))) {
-                plain.put(name, null);
-            }
-        }
-        return plain;
+    /** The columns in which an item has JSON's null, which the dialect postgresql stores as a binary. */
+    List<String> withNull(Map<?, ?> item) {
+        return names.stream()
+                .filter(name -> item.get(name) instanceof byte[] bytes
+                        && Arrays.equals(bytes, "null".getBytes(StandardCharsets.UTF_8)))
+                .sorted()
+                .toList();
     }
 }

@@ -217,6 +217,21 @@ class RoundTripTest {
         assertThat(stored("copies")).containsExactlyInAnyOrderElementsOf(stored("things"));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = "XLSX", mode = EnumSource.Mode.EXCLUDE)
+    void keepsTheNullOfJsonOrNamesItsColumn(FileForm form) throws Exception {
+        connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, "postgresql");
+        execute("CREATE TABLE things (id INT PRIMARY KEY, d JSONB)");
+        execute("CREATE TABLE copies (id INT PRIMARY KEY, d JSONB)");
+        execute("INSERT INTO things VALUES (1, 'null'), (2, NULL), (3, '\"null\"'), (4, '[null]')");
+        assertThat(copy(form, null).failed()).isZero();
+        if (form == FileForm.CSV || form == FileForm.PARQUET) {
+            assertThat(notes).anyMatch(note -> note.startsWith("column d has JSON's null"));
+        } else {
+            assertThat(stored("copies")).containsExactlyInAnyOrderElementsOf(stored("things"));
+        }
+    }
+
     private void assertSurvives(List<Map<String, @Nullable Object>> items, FileForm form, String keyType)
             throws Exception {
         execute("CREATE TABLE things (id " + keyType + " PARTITION KEY)");

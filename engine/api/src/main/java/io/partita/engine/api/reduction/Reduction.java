@@ -4,6 +4,7 @@ import io.partita.engine.api.error.StoreException;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a Query or Scan for the results of a reducer in place of its items. It is an offer: any store may answer with
@@ -28,9 +29,22 @@ public record Reduction(Reducer reducer, int megabytes) {
         }
     }
 
-    /** The megabytes, a space, and the reducer in Base64. */
-    public String text() {
-        return megabytes + " " + Base64.getEncoder().encodeToString(reducer.encoded());
+    /**
+     * The megabytes, a space, and the reducer in Base64. A session may have made the offer for its own process, although the policy of its user
+     * needs a request to judge.
+     *
+     * @return null if the reducer cannot travel
+     */
+    public @Nullable String text() {
+        try {
+            byte[] encoded = reducer.encoded();
+            return encoded.length > Reducer.MAX_BYTES
+                    ? null
+                    : Math.min(megabytes, MAX_MEGABYTES) + " "
+                            + Base64.getEncoder().encodeToString(encoded);
+        } catch (StoreException cannotTravel) {
+            return null;
+        }
     }
 
     /**

@@ -157,9 +157,10 @@ public final class RemotePageReads {
         Consumer<AwsRequestOverrideConfiguration.Builder> plain = OtherTarget.in(options.snapshot())
                 .andThen(call -> call.putHeader(EncodedPage.HEADER, EncodedPage.FORM));
         Reduction reduction = options.reduction();
+        String offer = reduction == null || !probe.get().reductions() ? null : reduction.text();
         // A projection that is too long for the request is applied here, to stored items.
-        if (reduction != null && probe.get().reductions() && !ExpressionWriter.isTooLong(options.projection())) {
-            plain = plain.andThen(call -> call.putHeader(Reduction.HEADER, reduction.text()));
+        if (offer != null && !ExpressionWriter.isTooLong(options.projection())) {
+            plain = plain.andThen(call -> call.putHeader(Reduction.HEADER, offer));
         }
         return plain;
     }

@@ -157,8 +157,8 @@ final class StoredOperands {
     }
 
     /**
-     * Makes a time of each quoted timestamp beside a value that may be one. It stays text beside an attribute whose sample has no time in another
-     * spelling, so that the store can evaluate the condition. A lookup in a key stays one of the text, because a tool names an item by it.
+     * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
+     * by it, and so does a range of a key whose sampled times sort as that text does.
      */
     List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
         List<Scalar> variable =
@@ -188,8 +188,9 @@ final class StoredOperands {
                         table == null ? null : binding.catalog().samples().forms(table);
                 if (sample == null
                         || binding.literals()
-                                .answer(known ->
-                                        sample.comparesWrongly(attribute, formOf(known.value(literal)), isKey))) {
+                                .answer(known -> isKey
+                                        ? sample.sortsWrongly(attribute, formOf(known.value(literal)))
+                                        : sample.mayHoldTimes(attribute))) {
                     typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
                 }
             }

@@ -48,6 +48,7 @@ public final class SampledForms {
     private final Map<String, Set<StringValue>> spellings = new HashMap<>();
     private final Set<String> withJson = new HashSet<>();
     private final Set<String> withOffsets = new HashSet<>();
+    private final Set<String> withoutTimes = new HashSet<>();
 
     public SampledForms(List<Item> items) {
         Map<String, Integer> values = new HashMap<>();
@@ -77,6 +78,11 @@ public final class SampledForms {
                 }
             }
         }));
+        values.forEach((name, count) -> {
+            if (count > 0 && !spellings.containsKey(name)) {
+                withoutTimes.add(name);
+            }
+        });
         forms.forEach((name, seen) -> {
             if (seen.stream().anyMatch(ExampleForm::isJson)) {
                 withJson.add(name);
@@ -140,15 +146,18 @@ public final class SampledForms {
     }
 
     /**
-     * Whether an attribute has timestamps as text with which the text of a time would compare wrongly.
+     * Whether a key has timestamps as text beside which the text of a time would sort wrongly. A local time may stand for the beginning of an instant.
      *
      * @param form the example of that time
-     * @param isPrefix whether a local time may stand for the beginning of an instant, as in the range of a key
      */
-    public boolean comparesWrongly(String attribute, @Nullable AttributeValue form, boolean isPrefix) {
+    public boolean sortsWrongly(String key, @Nullable AttributeValue form) {
         return form instanceof StringValue time
-                && spellings.getOrDefault(attribute, Set.of()).stream()
-                        .anyMatch(stored -> isPrefix ? !TimeForm.sortAlike(stored, time) : !stored.equals(time));
+                && spellings.getOrDefault(key, Set.of()).stream().anyMatch(stored -> !TimeForm.sortAlike(stored, time));
+    }
+
+    /** Whether an attribute has a timestamp, or no value from which to judge. */
+    public boolean mayHoldTimes(String attribute) {
+        return !withoutTimes.contains(attribute);
     }
 
     /** The attributes of which a value is a timestamp that a lookup would miss, mostly for its offset. */

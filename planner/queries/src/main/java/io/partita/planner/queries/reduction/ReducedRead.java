@@ -1,12 +1,12 @@
 package io.partita.planner.queries.reduction;
 
 import io.partita.engine.api.Capabilities;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.reduction.Reducer;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.plans.TableAccess;
 import io.partita.planner.queries.access.Cursor;
@@ -143,11 +143,7 @@ final class ReducedRead implements PageWork {
                 arguments.now(),
                 context.execution().timeZone(),
                 InstantSource.fixed(arguments.now()));
-        try {
-            return store.hasItemsInProcess() || offer.encoded().length <= Reducer.MAX_BYTES ? offer : null;
-        } catch (StoreException cannotTravel) {
-            return null;
-        }
+        return store.hasItemsInProcess() || new Reduction(offer, 1).text() != null ? offer : null;
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class ReducerEncoding implements ReducerProvider {
     private static final int FIRST_ROWS = 3;
     private static final int GROUP_STATES = 4;
 
-    /** @throws io.partita.engine.api.error.StoreException VALIDATION if a value is none that an item may hold */
+    /** @throws io.partita.engine.api.error.StoreException VALIDATION if it has a join, or a value that no item may hold */
     static byte[] encode(PlanReducer reducer) {
         ByteWriter writer = new ByteWriter(256);
         writer.writeByte(VERSION);
@@ -69,8 +69,10 @@ public final class ReducerEncoding implements ReducerProvider {
             writer.writeByte(step instanceof Computing ? 1 : 0);
             if (step instanceof Keeping keeping) {
                 ScalarEncoding.write(writer, keeping.predicate());
+            } else if (step instanceof Computing computing) {
+                ScalarEncoding.writeAll(writer, computing.outputs());
             } else {
-                ScalarEncoding.writeAll(writer, ((Computing) step).outputs());
+                throw StoreException.validation("The rows of a join do not travel");
             }
         }
         write(writer, reducer.plan().summary());

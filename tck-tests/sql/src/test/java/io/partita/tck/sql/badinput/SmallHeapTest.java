@@ -44,6 +44,18 @@ class SmallHeapTest {
                 System.getProperty("heap.rows", "60000"));
     }
 
+    /** With {@code -Dheap.megabytes=512 -Dheap.groups=10000000}, the columns of the table have more than ten times the size of their cache. */
+    @Test
+    @Tag("extended")
+    void reportsOnALargeTableAreRight(@TempDir Path directory) throws Exception {
+        run(
+                directory,
+                Integer.getInteger("heap.megabytes", 64),
+                LargeReports.class,
+                "jdbc:partita:file:" + directory.resolve("data") + "?scanPolicy=allow",
+                System.getProperty("heap.groups", "400000"));
+    }
+
     @Test
     void whatDoublesEndsWithoutATimeOut(@TempDir Path directory) throws Exception {
         run(directory, 96, Doubling.class);

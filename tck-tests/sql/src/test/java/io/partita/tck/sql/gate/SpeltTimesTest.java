@@ -67,6 +67,7 @@ class SpeltTimesTest {
             sent BETWEEN '2024-05-01T10:00:00' AND '2024-05-01T10:00:00'  | 3     | 1 2
             at >= '2024-05-01T11'                                         | 2 3   | 1
             at = '2024-05-01T12:00:00Z'                                   | 3     | 1 2
+            GREATEST(seen, '2024') < '2024-05-02T00:00:00'                | 1     | 2 3
             CAST(seen AS VARCHAR) < '2024-05-02T00:00:00'                 | 1 2   | 3
             """)
     void aQuotedTimestampMeansItsTime(String condition, String found, String left) {
@@ -76,6 +77,24 @@ class SpeltTimesTest {
         clients.run("DELETE FROM events WHERE id = 'a' AND " + condition);
 
         assertThat(clients.sql(ITEMS)).isEqualTo(left);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        seen < '2024-05-02T00:00:00'                     | 2024-05-02 10:00:00       | 0
+        seen > '2024-06-01T09:00:00'                     | 2024-06-01 10:00:00       | 1
+        seen = '2024-06-01T10:00:00'                     | 2024-06-01T12:00:00+02:00 | 1
+        seen IN ('2024-06-01T10:00:00')                  | 2024-06-01T10:00:00.000Z  | 1
+        rare < '2024-05-02T00:00:00'                     | 2024-05-02 10:00:00       | 0
+        rare >= '2024-05-02T10:00:00'                    | 2024-05-02 10:00:00       | 1
+        """)
+    void aSpellingThatTheSampleLacksMeansItsTime(String condition, String stray, int count) {
+        clients.run(
+                "CREATE TABLE visits (id STRING PARTITION KEY, n NUMBER SORT KEY)",
+                "INSERT /*+ IN_PARTS */ INTO visits (id, n, seen) SELECT 'a', g, CAST('2024-05-03T10:00:00' AS VARCHAR) FROM GENERATE_SERIES(1, 1200) g",
+                "INSERT INTO visits VALUE {'id': 'a', 'n': 2000, 'seen': '%s', 'rare': '%<s'}".formatted(stray));
+        assertThat(clients.sql("SELECT COUNT(*) FROM visits WHERE id = 'a' AND " + condition))
+                .isEqualTo(String.valueOf(count));
     }
 
     @Test

@@ -51,6 +51,9 @@ class RangePoliciesTest {
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/staff/index/by_pay"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/crowd/index/by_pay"},
               {"Effect": "Allow", "Action": ["dynamodb:Query", "dynamodb:Scan"], "Resource": "arn:aws:dynamodb:*:*:table/pairs*"},
+              {"Effect": "Allow", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/wide",
+               "Condition": {"ForAllValues:StringEquals": {"dynamodb:Attributes": ["id", "age"]},
+                             "StringNotEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
               {"Effect": "Allow", "Action": "dynamodb:Query", "Resource": "arn:aws:dynamodb:*:*:table/own_*r"},
               {"Effect": "Allow", "Action": "dynamodb:*GetItem", "Resource": "arn:aws:dynamodb:*:*:table/own_closed_*"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/pairs/index/by_both"},
@@ -84,6 +87,8 @@ class RangePoliciesTest {
                         LiveIdentities.open(file, ServerOptions.ACCOUNT), InstantSource.system(), null));
         server = PartitaServer.open(store, options);
         List.of("staff", "partly", "closed", "crowd", "pairs").forEach(table -> create(table, true));
+        assertThat(answer(ADMIN, "driver", "CREATE TABLE wide (id INT PRIMARY KEY, age INT, pay INT)"))
+                .isEmpty();
         assertThat(answer(ADMIN, "driver", "CREATE INDEX by_both ON pairs (age, pay, id)"))
                 .isEmpty();
         assertThat(answer(ADMIN, "driver", "INSERT INTO crowd SELECT g, g, g FROM GENERATE_SERIES(4, 200) g"))
@@ -127,6 +132,32 @@ class RangePoliciesTest {
     void theRightToScanTheTableSuffices(String expected, String query) {
         assertThat(answer(READER, "driver", query)).isEqualTo(expected);
         assertThat(answer(READER, "server", query)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        500500 | SELECT SUM(age) FROM wide
+        10     | SELECT COUNT(*) FROM wide WHERE age % 100 = 0
+        500500 | SELECT SUM(a.age) FROM wide a JOIN wide b ON b.age = a.age
+            3      | SELECT COUNT(*) FROM wide w WHERE EXISTS (SELECT 1 FROM staff s WHERE s.age = w.age)
+            1000   | SELECT COUNT(*) FROM (SELECT age, COUNT(*) FROM wide GROUP BY age) g
+            1000   | SELECT age FROM wide ORDER BY age DESC LIMIT 1
+            28000  | SELECT SUM(pay) FROM wide
+        28000  | SELECT COUNT(*) FROM wide WHERE pay > 5
+        28000  | SELECT age % 2, MAX(CASE WHEN pay > 5 THEN age END) FROM wide GROUP BY 1
+        28000  | SELECT age FROM wide ORDER BY pay DESC LIMIT 1
+        28000  | SELECT * FROM wide WHERE age = 7
+        """)
+    void cachedColumnsShowNoHiddenAttribute(String expected, String query) {
+        for (String execution : List.of("driver", "server")) {
+            assertThat(answer(ADMIN, execution, "TRUNCATE wide")).isEmpty();
+            assertThat(answer(ADMIN, execution, "INSERT INTO wide SELECT g, g, g FROM GENERATE_SERIES(1, 1000) g"))
+                    .isEmpty();
+            assertThat(answer(READER, execution, query)).isEqualTo(expected);
+            assertThat(answer(ADMIN, execution, "SELECT SUM(id + age + pay) FROM wide"))
+                    .isEqualTo("1501500");
+            assertThat(answer(READER, execution, query)).isEqualTo(expected);
+        }
     }
 
     @ParameterizedTest

@@ -64,6 +64,10 @@ public final class PartiqlPlanner {
      */
     public BoundStatement bind(Statement statement) {
         if (statement instanceof Statement.Explain explain && !(explain.statement() instanceof Statement.Explain)) {
+            if (!explain.idleOptions().isEmpty()) {
+                throw new QueryException(
+                        QueryErrorCode.SYNTAX, "the options of EXPLAIN are ANALYZE and FORMAT", explain.position());
+            }
             return new BoundStatement.Explained(bind(explain.statement()), explain.analyze(), explain.format());
         } else if (statement instanceof Statement.ExistsCheck) {
             throw new QueryException(

@@ -28,7 +28,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -64,6 +66,9 @@ final class VectorAggregate {
     private final List<Seen> distinct = new ArrayList<>();
 
     private record Seen(int group, AttributeValue value) {}
+
+    /** Whether the table lacks them. Of the pages that have travelled, only the one that takes the others needs it. */
+    private boolean isUnpacked;
 
     /** For each group the number of its codes, and their sum, least or greatest. */
     private long[] totals = {};
@@ -293,19 +298,33 @@ final class VectorAggregate {
     }
 
     private void absorbDistinct(List<Seen> later, int[] groups) {
-        long[][] pairs = new long[2][later.size()];
-        for (int i = 0; i < later.size(); i++) {
-            pairs[0][i] = groups[later.get(i).group];
-            pairs[1][i] = keyCodes.of(later.get(i).value, true);
+        if (isUnpacked) {
+            isUnpacked = false;
+            int[] unused = numbered(
+                    pairsOf(distinct, IntStream.range(0, accumulators.length).toArray()));
         }
+        long[][] pairs = pairsOf(later, groups);
         int next = seen.size();
-        int[] numbers = seen.add(pairs(pairs[0], pairs[1]), later.size());
+        int[] numbers = numbered(pairs);
         for (int i = 0; next < seen.size(); i++) {
             if (numbers[i] == next) {
                 note((int) pairs[0][i], later.get(i).value);
                 next++;
             }
         }
+    }
+
+    private int[] numbered(long[][] pairs) {
+        return seen.add(pairs(pairs[0], pairs[1]), pairs[0].length);
+    }
+
+    private long[][] pairsOf(List<Seen> later, int[] groups) {
+        long[][] pairs = new long[2][later.size()];
+        for (int i = 0; i < later.size(); i++) {
+            pairs[0][i] = groups[later.get(i).group];
+            pairs[1][i] = keyCodes.of(later.get(i).value, true);
+        }
+        return pairs;
     }
 
     /** Takes the state of some later rows of a group. */
@@ -335,10 +354,14 @@ final class VectorAggregate {
                 states.add(accumulator.state());
             }
         }
+        // A value that several groups have travels once.
+        Map<AttributeValue, Integer> places = new LinkedHashMap<>();
+        numbers.writeVariable(distinct.size());
         for (Seen each : distinct) {
             numbers.writeVariable(each.group);
-            states.add(each.value);
+            numbers.writeVariable(places.computeIfAbsent(each.value, value -> places.size()));
         }
+        states.addAll(places.keySet());
         return AttributeValue.of(List.of(AttributeValue.of(numbers.toByteArray()), AttributeValue.of(states)));
     }
 
@@ -357,9 +380,12 @@ final class VectorAggregate {
                 merge(group, states.next());
             }
         }
-        List<Seen> values = new ArrayList<>();
-        states.forEachRemaining(value -> values.add(new Seen(numbers.readVariableInt(), value)));
-        absorbDistinct(values, IntStream.range(0, groups).toArray());
+        List<AttributeValue> values = new ArrayList<>();
+        states.forEachRemaining(values::add);
+        for (int left = numbers.readVariableInt(); left > 0; left--) {
+            note(numbers.readVariableInt(), values.get(numbers.readVariableInt()));
+        }
+        isUnpacked = true;
     }
 
     boolean hasMixedValues() {
