@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,8 @@ final class MirrorProperties {
                 () -> opener.apply(source.target()),
                 List.of(tables.strip().split("\\s*,\\s*", -1)),
                 Duration.ofSeconds(maxLag),
-                readRate);
+                readRate,
+                Map.of());
     }
 
     private static ConnectionUrl parsed(String url) {

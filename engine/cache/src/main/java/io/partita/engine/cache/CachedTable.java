@@ -19,6 +19,7 @@ final class CachedTable {
     private final LastChange allItems;
     private volatile boolean isReadable;
     private volatile long usedAt;
+    private volatile boolean allowsWholeScans = true;
 
     /** The key of an item in the cache. */
     record ItemKey(CachedTable table, PrimaryKey key) {
@@ -42,6 +43,15 @@ final class CachedTable {
         this.anyItem = new LastChange(now);
         this.allItems = new LastChange(now);
         this.usedAt = now;
+    }
+
+    /** False once a policy has refused a scan of whole items. */
+    boolean allowsWholeScans() {
+        return allowsWholeScans;
+    }
+
+    void denyWholeScans() {
+        allowsWholeScans = false;
     }
 
     /** The same table without its entries. */

@@ -1,16 +1,23 @@
 package io.partita.engine.cache;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.cache.CachedTable.PageKey;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Pages of queries and scans, by their exact requests. They hold stored items, which serve every reduction. Safe for any number of threads. */
+/** Pages of queries and scans, by their requests. They hold stored items, which serve every reduction. The scan of a table holds whole items, which
+ * also serve every filter and projection. Safe for any number of threads. */
 final class QueryCache {
     private final CacheParts parts;
     private final Lookups lookups = new Lookups();
@@ -45,18 +52,49 @@ final class QueryCache {
 
     Page scan(ScanRequest request, boolean keepsCurrentIndexes) {
         CachedTable table = table(request.table(), request.index(), request.options(), keepsCurrentIndexes);
-        if (table != null && request.options().reduction() != null) {
-            return scan(request.withOptions(request.options().reducedBy(null)), keepsCurrentIndexes);
+        if (table == null) {
+            return parts.store().scan(request);
         }
-        return table == null
-                ? parts.store().scan(request)
-                : page(
-                        new PageKey(table, request),
-                        request.index(),
-                        request.options().consistent(),
-                        table.anyItem(),
-                        consistent -> parts.store()
-                                .scan(request.withOptions(request.options().withConsistent(consistent))));
+        ReadOptions asked = request.options().reducedBy(null);
+        ReadOptions whole = new ReadOptions(
+                null, Projection.ALL, false, asked.consistent(), asked.limit(), asked.startKey(), asked.snapshot());
+        if (request.index() == null && !asked.equals(whole) && table.allowsWholeScans()) {
+            try {
+                return narrowed(scan(table, request.withOptions(whole)), asked);
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+                table.denyWholeScans();
+            }
+        }
+        return scan(table, request.withOptions(asked));
+    }
+
+    /** What the store makes of the whole items of a page for a filter, a projection or a count. It bills the same units for both. */
+    private static Page narrowed(Page whole, ReadOptions options) {
+        Condition filter = options.filter();
+        List<Item> passing = filter == null
+                ? whole.items()
+                : whole.items().stream().filter(filter::test).toList();
+        return new Page(
+                options.countOnly()
+                        ? List.of()
+                        : passing.stream().map(options.projection().prepared()).toList(),
+                passing.size(),
+                whole.scannedCount(),
+                whole.lastKey(),
+                whole.consumed());
+    }
+
+    private Page scan(CachedTable table, ScanRequest request) {
+        return page(
+                new PageKey(table, request),
+                request.index(),
+                request.options().consistent(),
+                table.anyItem(),
+                consistent ->
+                        parts.store().scan(request.withOptions(request.options().withConsistent(consistent))));
     }
 
     /** A cached page is one state, so it serves a request for a state of its own. */

@@ -8,6 +8,8 @@ import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
 import io.partita.tck.fixtures.ThreeNodes;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -23,6 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Mirrors of a real server: in this process, and in a cluster whose nodes are killed. */
 @Tag("cluster")
@@ -43,7 +52,13 @@ final class MirrorProcessesTest {
     @BeforeEach
     void startTheSource() throws Exception {
         source = new ServingProcess(
-                        FreePorts.one(), directory.resolve("source.log"), List.of("server", "--no-auth", "--memory"))
+                        FreePorts.one(),
+                        directory.resolve("source.log"),
+                        List.of(
+                                "server",
+                                "--no-auth",
+                                "--data=" + directory.resolve("source"),
+                                "--buckets=" + directory))
                 .start(QUICK)
                 .awaitReady();
         run(source.url(), "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY) WITH (stream = 'new')");
@@ -147,6 +162,62 @@ final class MirrorProcessesTest {
                 .forEach((url, cure) -> assertThatThrownBy(
                                 () -> run("jdbc:partita:" + url + "&mirror=" + address(), "SELECT 1"))
                         .hasMessageContaining(cure));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DYNAMODB_JSON", "ION"})
+    void aTableMovesByAnExportAndAnSdkGoesOn(String format) throws Exception {
+        Path bucket = Files.createDirectory(directory.resolve("bucket"));
+        run(source.url(), "ALTER TABLE app SET (pitr = true)");
+        String export;
+        try (DynamoDbClient sdk = sdk(source)) {
+            String table = sdk.describeTable(request -> request.tableName("app"))
+                    .table()
+                    .tableArn();
+            export = sdk.exportTableToPointInTime(request ->
+                            request.tableArn(table).s3Bucket("bucket").exportFormat(format))
+                    .exportDescription()
+                    .exportArn();
+            Eventually.holds(() -> assertThat(sdk.describeExport(request -> request.exportArn(export))
+                            .exportDescription()
+                            .exportStatusAsString())
+                    .isEqualTo("COMPLETED"));
+        }
+        run(source.url(), "DELETE FROM app WHERE pk = 'P#1' AND n > 1");
+        Path folder = bucket.resolve("AWSDynamoDB").resolve(export.substring(export.lastIndexOf('/') + 1));
+        List<String> options = List.of(
+                "server",
+                "--no-auth",
+                "--memory",
+                "--mirror=" + address(),
+                "--mirror-table=app",
+                "--mirror-export=app=" + folder);
+        try (ServingProcess mirror = new ServingProcess(FreePorts.one(), directory.resolve("log"), options)
+                        .start(QUICK)
+                        .awaitReady();
+                DynamoDbClient sdk = sdk(mirror)) {
+            assertThat(run(mirror.url(), SUMS)).isEqualTo(run(source.url(), SUMS));
+            assertThat(run(mirror.url(), UNITS)).isEqualTo("0");
+            run(mirror.url(), "ALTER TABLE app DETACH MIRROR");
+            sdk.putItem(request -> request.tableName("app")
+                    .item(Map.of(
+                            "pk",
+                            AttributeValue.fromS("a"),
+                            "sk",
+                            AttributeValue.fromS("b"),
+                            "kind",
+                            AttributeValue.fromS("new"))));
+            assertThat(run(mirror.url(), "SELECT pk FROM app WHERE kind = 'new'"))
+                    .isEqualTo("a");
+        }
+    }
+
+    private static DynamoDbClient sdk(ServingProcess server) {
+        return DynamoDbClient.builder()
+                .endpointOverride(URI.create(server.url().replace("jdbc:partita:", "http:")))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")))
+                .build();
     }
 
     @Test

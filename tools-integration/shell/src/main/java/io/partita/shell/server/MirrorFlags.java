@@ -1,8 +1,11 @@
 package io.partita.shell.server;
 
 import io.partita.engine.api.MirrorSource;
+import io.partita.engine.api.mirror.TableExport;
+import io.partita.engine.server.transfer.StoredExport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,13 @@ final class MirrorFlags {
                     "Read units in a second for filling a mirror. Default: half of the provisioned units, and no limit on demand.")
     private @Nullable Long readRate;
 
+    @Option(
+            names = "--mirror-export",
+            paramLabel = "TABLE=LOCATION",
+            description =
+                    "Fill a new mirror from this export of its table, such as s3://bucket/AWSDynamoDB/ID, and not by a scan. Repeat it for each.")
+    private List<String> exports = new ArrayList<>();
+
     /** Opens nothing. It fails with IllegalArgumentException, which says what is wrong. */
     List<MirrorSource> sources() {
         Duration lag = Objects.requireNonNullElse(maxLag, Duration.ofSeconds(MirrorSource.MAX_LAG_SECONDS));
@@ -54,13 +64,29 @@ final class MirrorFlags {
             throw new IllegalArgumentException("--mirror-max-lag takes at least " + MirrorSource.LEAST_LAG_SECONDS
                     + " seconds, and --mirror-read-rate at least 1");
         }
+        Map<String, TableExport> byTable =
+                exports(tables.values().stream().flatMap(List::stream).toList());
         List<MirrorSource> sources = new ArrayList<>();
         tables.forEach((url, names) -> {
             EndpointAddress address = new EndpointAddress(url, Map.of());
             sources.add(new MirrorSource(
-                    address.toString(), address::open, names, lag, Objects.requireNonNullElse(readRate, 0L)));
+                    address.toString(), address::open, names, lag, Objects.requireNonNullElse(readRate, 0L), byTable));
         });
         return sources;
+    }
+
+    private Map<String, TableExport> exports(List<String> tables) {
+        Map<String, TableExport> byTable = new HashMap<>();
+        for (String export : exports) {
+            String[] parts = export.split("=", 2);
+            if (parts.length < 2
+                    || !tables.contains(parts[0])
+                    || byTable.put(parts[0], new StoredExport(parts[1])) != null) {
+                throw new IllegalArgumentException(
+                        "--mirror-export takes TABLE=LOCATION, once for a table of --mirror-table");
+            }
+        }
+        return byTable;
     }
 
     /** By their URLs. A file of settings names an option once, so one value may have several tables with spaces between them. */

@@ -7,6 +7,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.mirror.MirrorState;
 import io.partita.engine.api.mirror.MirrorState.Phase;
+import io.partita.engine.api.mirror.TableExport;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.StreamDescription;
@@ -18,6 +19,7 @@ import io.partita.engine.partitions.load.job.BackupHost;
 import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Fills one mirror and keeps it current, step by step. After any failure it forgets what it has in memory and resumes at the committed positions, as
  * it does after a crash. In a cluster, only the leader of the metadata set works. For one thread at a time.
  */
-final class Follower {
+final class Follower implements AutoCloseable {
 
     static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -60,7 +62,9 @@ final class Follower {
         try {
             if (table == null) {
                 TableDescription described = source.describeKeys(name);
-                run = new Run(described, stream());
+                StreamDescription stream = stream();
+                TableExport unused = export(stream, true);
+                run = new Run(described, stream);
             } else if (item == null || !MirrorState.of(item).created().equals(table.created())) {
                 throw MirrorTable.taken(name);
             }
@@ -76,7 +80,7 @@ final class Follower {
     Duration step() {
         try {
             if (!host.leads() || (run == null && isDetached())) {
-                run = null;
+                close();
                 return RETRY;
             } else if (!host.hasLevel(FeatureLevel.MIRRORS)) {
                 throw new StoreException(
@@ -87,13 +91,13 @@ final class Follower {
         } catch (StoreException failure) {
             return after(failure);
         } catch (RuntimeException defect) {
-            run = null;
+            close();
             throw defect;
         }
     }
 
     private Duration after(StoreException failure) {
-        run = null;
+        close();
         if (!host.leads() || isDetached()) {
             return RETRY;
         }
@@ -105,6 +109,26 @@ final class Follower {
         }
         host.report("following the mirror " + name, failure);
         return RETRY;
+    }
+
+    /** Forgets what it has in memory. */
+    @Override
+    public void close() {
+        Run last = run;
+        run = null;
+        if (last != null && last.exported != null) {
+            last.exported.close();
+        }
+    }
+
+    /** The export for a new fill, or null for a scan. Only the first fill insists on it, because a later one finds it too old. */
+    private @Nullable TableExport export(StreamDescription stream, boolean isFirst) {
+        TableExport export = options.exports().get(name);
+        String obstacle = export == null ? null : ExportFill.obstacle(export, stream, name, host.now());
+        if (obstacle != null && isFirst) {
+            throw StoreException.validation(obstacle);
+        }
+        return obstacle == null ? export : null;
     }
 
     private boolean isDetached() {
@@ -141,6 +165,7 @@ final class Follower {
         private final MirrorFill fill;
         private final long opened = host.nanoTime();
         private @Nullable MirrorChanges changes;
+        private @Nullable ExportFill exported;
         private @Nullable Item cleared;
         private long nextRound = opened;
         private long nextHeartbeat = opened;
@@ -161,12 +186,31 @@ final class Follower {
                     table,
                     host,
                     options.readRate() > 0 || provisioned == null ? options.readRate() : provisioned.readUnits() / 2.0);
-            changes = record.phase == Phase.CLEARING ? null : new MirrorChanges(source, stream, record, table, host);
+            if (record.phase == Phase.SCANNING && record.readsExport) {
+                TableExport export = export(stream, false);
+                if (export == null
+                        || !export.manifest()
+                                .time()
+                                .truncatedTo(ChronoUnit.MILLIS)
+                                .equals(record.begun)) {
+                    throw new StoreException(ErrorCode.TRIMMED, "The fill has lost its export");
+                }
+                exported = new ExportFill(export, record, table, host);
+            } else if (record.phase != Phase.CLEARING) {
+                changes = new MirrorChanges(source, stream, record, table, host);
+            }
             record.problem = null;
         }
 
         Duration step() {
-            if (changes == null) {
+            if (exported != null) {
+                exported.step();
+                if (record.phase != Phase.SCANNING) {
+                    exported = null;
+                    changes = new MirrorChanges(source, stream(), record, table, host);
+                }
+                return Duration.ZERO;
+            } else if (changes == null) {
                 return clear();
             } else if (host.nanoTime() - nextRound >= 0) {
                 round(changes);
@@ -185,10 +229,23 @@ final class Follower {
             table.write(List.of(), page.items().stream().map(table::keyOf).toList());
             cleared = page.lastKey();
             if (cleared == null) {
-                changes = new MirrorChanges(source, stream(), record, table, host);
-                record.phase = Phase.SCANNING;
+                beginFill(stream());
             }
             return Duration.ZERO;
+        }
+
+        private void beginFill(StreamDescription stream) {
+            TableExport export = export(stream, record.stream.isEmpty());
+            if (export == null) {
+                changes = new MirrorChanges(source, stream, record, table, host);
+            } else {
+                record.stream = stream.id().label();
+                record.begun = export.manifest().time();
+                record.through = record.begun;
+                record.readsExport = true;
+                exported = new ExportFill(export, record, table, host);
+            }
+            record.phase = Phase.SCANNING;
         }
 
         private void round(MirrorChanges stream) {

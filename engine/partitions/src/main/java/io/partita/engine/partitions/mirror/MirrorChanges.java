@@ -90,9 +90,14 @@ final class MirrorChanges {
 
     /** A shard without a mark does not show that records were trimmed. */
     private void checkAge() {
-        if (record.through.plus(Streams.RETENTION).minus(SKEW).isBefore(host.now())) {
+        if (isTrimmed(record.through, host.now())) {
             throw new StoreException(ErrorCode.TRIMMED, "The mirror is older than the records of its stream");
         }
+    }
+
+    /** Whether a stream may lack the records of a time. */
+    static boolean isTrimmed(Instant time, Instant now) {
+        return time.plus(Streams.RETENTION).minus(SKEW).isBefore(now);
     }
 
     private static Set<String> listed(StreamDescription stream) {

@@ -2,7 +2,6 @@ package io.partita.engine.partitions.mirror;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.mirror.MirrorState;
 import io.partita.engine.api.pace.TokenBucket;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
@@ -59,8 +58,7 @@ final class MirrorFill {
         record.count(page.items().size(), page.consumed());
         record.scanKey = page.lastKey();
         if (page.lastKey() == null) {
-            record.phase = MirrorState.Phase.CATCHING_UP;
-            record.scanned = host.now();
+            record.endFill(host.now());
         }
         table.write(page.items(), List.of());
         return Duration.ZERO;

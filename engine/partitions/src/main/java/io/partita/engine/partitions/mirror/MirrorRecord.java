@@ -56,8 +56,12 @@ final class MirrorRecord {
 
     Instant scanned = Instant.EPOCH;
 
+    /** Where the fill goes on. */
     @Nullable
     Item scanKey;
+
+    /** Whether the fill reads the export of the time {@link #begun}. */
+    boolean readsExport;
 
     /** The attribute by which the items of the source expire, or nothing. */
     String expiry = "";
@@ -150,6 +154,7 @@ final class MirrorRecord {
         problem = committed.problem();
         stream = stored.text("stream");
         expiry = expiryOf(item);
+        readsExport = stored.has("export");
         begun = Instant.ofEpochMilli(stored.number("begun"));
         scanned = Instant.ofEpochMilli(stored.number("scanned"));
         scanKey = stored.has("scanKey") ? Item.of(stored.document("scanKey").entries()) : null;
@@ -192,6 +197,9 @@ final class MirrorRecord {
         if (scanKey != null) {
             attributes.put("scanKey", AttributeValue.of(scanKey.attributes()));
         }
+        if (readsExport) {
+            attributes.put("export", AttributeValue.of(true));
+        }
         committed = state;
         return Item.of(attributes);
     }
@@ -211,11 +219,18 @@ final class MirrorRecord {
                 progress.readUnits() + consumed.total().readUnits());
     }
 
+    void endFill(Instant now) {
+        phase = Phase.CATCHING_UP;
+        scanned = now;
+        scanKey = null;
+    }
+
     /** Begins another fill. */
     void restart() {
         phase = Phase.CLEARING;
         progress = new MirrorState.Progress(0, progress.expected(), progress.readUnits());
         scanKey = null;
+        readsExport = false;
         shards.clear();
         commit(List.of());
     }

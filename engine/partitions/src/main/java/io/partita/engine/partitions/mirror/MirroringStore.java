@@ -35,6 +35,7 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
     private final HostThreads threads;
     private final Map<String, MirrorSource> followed = new ConcurrentSkipListMap<>();
     private final Queue<ItemStore> sources = new ConcurrentLinkedQueue<>();
+    private final Queue<Follower> allFollowers = new ConcurrentLinkedQueue<>();
 
     public MirroringStore(ItemStore store, EngineParts engine) {
         super(store, engine);
@@ -70,6 +71,7 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
             throw failure;
         }
         sources.add(source);
+        allFollowers.addAll(followers);
         for (int i = 0; i < tables.size(); i++) {
             followed.put(tables.get(i), options);
             threads.loop("following the mirror " + tables.get(i), Follower.RETRY, followers.get(i)::step)
@@ -173,6 +175,7 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
     @Override
     public void close() {
         threads.close();
+        allFollowers.forEach(Follower::close);
         sources.forEach(ItemStore::close);
         super.close();
     }

@@ -13,6 +13,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.mirror.TableExport;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
@@ -35,7 +36,9 @@ import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -45,7 +48,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +82,7 @@ class MirrorHistoriesTest {
     private final Map<Integer, NavigableMap<Instant, Optional<Item>>> history = new TreeMap<>();
     private final List<TransactWriteRequest> delayed = new ArrayList<>();
     private double losing;
+    private Map<String, TableExport> exports = Map.of();
 
     private static final class SteppedHost implements BackupHost {
         private final Random numbers = new Random(1);
@@ -121,6 +127,35 @@ class MirrorHistoriesTest {
         public void report(String name, RuntimeException failure) {
             // The state of the mirror has it.
         }
+    }
+
+    /** A file for each item, and an empty one. */
+    private record Export(Instant time, List<Item> items) implements TableExport {
+
+        @Override
+        public Manifest manifest() {
+            return new Manifest(TABLE, time, items.size() + 1);
+        }
+
+        @Override
+        public Items open(int file) {
+            Deque<Item> left = new ArrayDeque<>(items.subList(file, Math.min(items.size(), file + 1)));
+            return new Items() {
+                @Override
+                public @Nullable Item next() {
+                    return left.poll();
+                }
+
+                @Override
+                public void close() {
+                    left.clear();
+                }
+            };
+        }
+    }
+
+    private Map<String, TableExport> exported() {
+        return Map.of(TABLE, new Export(host.now, List.copyOf(read(items, null).values())));
     }
 
     private EngineParts withHost(EngineParts parts) {
@@ -177,7 +212,11 @@ class MirrorHistoriesTest {
             }
         };
         return new Follower(
-                lossy, engine, source, new MirrorSource("//source", () -> source, List.of(TABLE), MAX_LAG, 0), TABLE);
+                lossy,
+                engine,
+                source,
+                new MirrorSource("//source", () -> source, List.of(TABLE), MAX_LAG, 0, exports),
+                TABLE);
     }
 
     private void step(Follower follower) {
@@ -238,6 +277,7 @@ class MirrorHistoriesTest {
     void aMirrorComesToEqualItsSourceAndNeverAnswersWrongly(long seed, StreamView view) {
         Random random = new Random(seed + view.name().hashCode());
         UnrulySource source = source(random, view);
+        exports = seed % 2 == 0 ? exported() : Map.of();
         Follower current = follower(source, random);
         Follower paused = current;
         int answers = 0;
@@ -251,6 +291,7 @@ class MirrorHistoriesTest {
             } else if (draw < 315) {
                 source.rollOver();
             } else if (draw < 330) {
+                exports = exports.isEmpty() || draw < 327 ? exports : exported();
                 paused = current;
                 current = follower(source, random);
             } else if (draw < 340) {
@@ -305,6 +346,37 @@ class MirrorHistoriesTest {
             host.pause(Duration.ofHours(5));
         }
         assertThat(source.scans).isEqualTo(scans);
+    }
+
+    @Test
+    void aFillFromAnExportResumesAndScansNothing() {
+        Random random = new Random(4);
+        UnrulySource source = source(random, StreamView.NEW_IMAGE);
+        IntStream.range(KEYS, 2_500).forEach(id -> change(source, id, AttributeValue.of("first")));
+        host.pause(Duration.ofHours(2));
+        exports = exported();
+        change(source, 1, null);
+        source.rollOver();
+        host.pause(Duration.ofHours(20));
+        change(source, 2, AttributeValue.of("second"));
+        Follower first = follower(source, random);
+        step(first);
+        step(first);
+        assertThat(read(unguarded, null)).hasSize(MirrorTable.BATCH);
+        assertThat(query()).isFalse();
+        run(follower(source, random), Duration.ofSeconds(40));
+        assertThat(read(guarded, null)).isEqualTo(read(items, null));
+        assertThat(source.scans).isZero();
+    }
+
+    @Test
+    void anExportThatIsOlderThanTheRecordsIsRefused() {
+        Random random = new Random(5);
+        UnrulySource source = source(random, StreamView.NEW_IMAGE);
+        exports = Map.of(TABLE, new Export(host.now, List.of()));
+        host.pause(Duration.ofHours(24));
+        assertThatThrownBy(follower(source, random)::begin).hasMessageContaining("export the table again");
+        assertThat(unguarded.listTables()).doesNotContain(TABLE);
     }
 
     @Test

@@ -44,6 +44,7 @@ final class UnrulySource extends ForwardingStore implements Streams {
     private final StreamView view;
     private final List<Log> logs = new ArrayList<>();
     private StreamId stream = new StreamId(TABLE, "0");
+    private Instant created = Instant.EPOCH;
     private long numbers = 1;
     double failing;
     int scans;
@@ -80,6 +81,7 @@ final class UnrulySource extends ForwardingStore implements Streams {
 
     void replaceStream() {
         stream = new StreamId(TABLE, String.valueOf(numbers++));
+        created = clock.get();
         logs.clear();
         logs.add(new Log("shard-" + numbers++, null, 1, 0, clock.get()));
     }
@@ -185,7 +187,7 @@ final class UnrulySource extends ForwardingStore implements Streams {
                 id,
                 id.equals(stream),
                 view,
-                Instant.EPOCH,
+                created,
                 List.of("id"),
                 kept().filter(log -> id.equals(stream))
                         .map(log ->

@@ -237,6 +237,11 @@ public final class TableSamples {
         return wide == null ? slot.firstItems : wide;
     }
 
+    /** Some items of the present sample of a document table. It reads nothing. */
+    public List<Item> presentItems(SqlTable table) {
+        return slot(table).firstItems;
+    }
+
     /** The forms of times and JSON in the sample of a statement. */
     public SampledForms forms(SqlTable table) {
         Slot slot = slot(table);

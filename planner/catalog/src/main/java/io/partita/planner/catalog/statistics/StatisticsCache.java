@@ -4,11 +4,14 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.statistics.RowSampler;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.table.TableDescription;
 import java.lang.ref.SoftReference;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +39,8 @@ public final class StatisticsCache {
         /** A sample that this process has paid for must not be collected. */
         volatile @Nullable SampledRows own;
 
+        volatile @Nullable OfItems ofItems;
+
         volatile long askedAt;
         volatile long dueAt;
         volatile boolean isLarge;
@@ -43,6 +48,8 @@ public final class StatisticsCache {
         /** Whether the store had no new sample after many writes, so that further ones are no reason to ask. */
         volatile boolean isWaiting;
     }
+
+    private record OfItems(List<Item> items, SampledRows sample) {}
 
     /** @param periodMillis for how long statistics are believed, unless this process writes much */
     public StatisticsCache(ItemStore store, InstantSource clock, long periodMillis) {
@@ -138,6 +145,23 @@ public final class StatisticsCache {
     public void keepOwn(String table, TableStatistics statistics) {
         TableSlot slot = slot(table);
         slot.own = keep(slot, statistics);
+    }
+
+    /** The statistics that a few items give of a table, or null if the table is small or there are none. */
+    public @Nullable SampledRows ofItems(TableDescription table, List<Item> items) {
+        if (items.isEmpty() || table.size().items() < FEW_ROWS) {
+            return null;
+        }
+        TableSlot slot = slot(table.name());
+        OfItems known = slot.ofItems;
+        if (known == null || !known.items.equals(items)) {
+            RowSampler sampler = new RowSampler(table.definition());
+            items.forEach(sampler::add);
+            known = new OfItems(
+                    items, new SampledRows(sampler.statistics(table.size().items(), clock.millis())));
+            slot.ofItems = known;
+        }
+        return known.sample;
     }
 
     public void wrote(String table, long items) {

@@ -49,6 +49,7 @@ public final class PlanVariants {
     private final SqlCatalog catalog;
     private final List<SqlTable> tables;
     private final boolean hasBranches;
+    private final boolean hasJoin;
     private final Plan general;
     private final Replanning replanning;
 
@@ -88,6 +89,7 @@ public final class PlanVariants {
         this.catalog = catalog;
         this.tables = estimator.weighedTables();
         this.hasBranches = estimator.hasBranches();
+        this.hasJoin = estimator.hasJoin();
         this.general = general;
         this.replanning = replanning;
     }
@@ -146,6 +148,12 @@ public final class PlanVariants {
         long mostRows = 0;
         for (SqlTable table : tables) {
             SampledRows sample = statistics.of(table.name());
+            if (sample == null && hasJoin && !catalog.capabilities().hasEngine()) {
+                // A wrong guess lets a join look up thousands of keys. The items that were read for their names cost
+                // nothing more.
+                sample = statistics.ofItems(
+                        catalog.latest(table).description(), catalog.samples().presentItems(table));
+            }
             // An empty table says nothing of the rows that it is about to get.
             if (sample != null && sample.size() > 0) {
                 samples.put(table.name(), sample);

@@ -39,6 +39,7 @@ public final class Estimator implements KnownValues {
     private final boolean hasColumns;
     private final Set<BranchDecision> decisions = new LinkedHashSet<>();
     private boolean hasBranches;
+    private boolean hasJoin;
     private boolean hasChoice;
     private boolean departs;
 
@@ -207,6 +208,16 @@ public final class Estimator implements KnownValues {
     /** Whether the values of an execution decide between the branches of a condition. */
     public boolean hasBranches() {
         return hasBranches;
+    }
+
+    /** Notes a join, whose method and order statistics would decide. */
+    public void noteJoin() {
+        hasJoin = true;
+        noteChoice();
+    }
+
+    public boolean hasJoin() {
+        return hasJoin;
     }
 
     /** The share of the rows of a table that meet some conjuncts; empty without statistics. */

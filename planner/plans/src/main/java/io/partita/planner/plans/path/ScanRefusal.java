@@ -20,6 +20,7 @@ public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
     private static final double EXACT = 10;
 
     private static final String ALL = "all of ";
+    private static final long MIRRORED_BYTES = 1 << 20;
 
     /** Of scans that may cost so much together. */
     public static ScanRefusal byLimit(SegmentedScan scan, double limit) {
@@ -54,6 +55,15 @@ public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
                 + " TABLE "
                 + PathText.quoted(scan.table().name())
                 + " SET (scan = 'allow'); EXPLAIN shows what would avoid it";
+    }
+
+    /** The same for a query at an endpoint that bills its reads. A mirror pays only for a large table. */
+    public String ofReport(String reason) {
+        return scan.table().description().size().bytes() < MIRRORED_BYTES
+                ? message(reason)
+                : message(reason
+                        + "\nreports on a mirror cost the table nothing: partita server --mirror URL --mirror-table "
+                        + scan.table().name());
     }
 
     /** What a scan and the reads by key of its statement would cost together, and the limit. */

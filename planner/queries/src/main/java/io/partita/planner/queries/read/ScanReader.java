@@ -176,7 +176,20 @@ final class ScanReader {
                 everyResultCounts ? read.demand().items() : Long.MAX_VALUE,
                 everyResultCounts && filter == null,
                 most >= Integer.MAX_VALUE ? 0 : (int) Math.max(1, most),
+                firstPage(everyResultCounts && filter == null),
                 preview);
+    }
+
+    /** Where each item is billed, a scan for the first rows begins with a small page. Otherwise this is 0. */
+    private int firstPage(boolean everyItemCounts) {
+        Demand demand = read.demand();
+        boolean isExact = everyItemCounts && demand.items() < Integer.MAX_VALUE;
+        return isExact
+                        || !demand.bounded()
+                        || demand.waitsForEnd()
+                        || read.context().store().capabilities().hasEngine()
+                ? 0
+                : Math.max(PageSize.FIRST_ITEMS, demand.firstPage());
     }
 
     /** By hint, then by session, then by size; a preview or a few items of any kind need no more than one. */

@@ -97,7 +97,7 @@ public final class PlanExecutor {
     private final UnaryOperator<SqlTable> latest;
     private final Consumer<String> doubts;
 
-    /** The store through a cache, for queries with autocommit; or null. */
+    /** The store through a cache, for queries with autocommit and those of some read-only transactions; or null. */
     private final @Nullable ItemStore cached;
 
     /** The transaction of which the store is a statement's, or null. */
@@ -129,8 +129,9 @@ public final class PlanExecutor {
         this.transaction = null;
     }
 
-    private PlanExecutor(PlanExecutor other, ItemStore store, @Nullable Transaction transaction) {
-        this.cached = null;
+    private PlanExecutor(
+            PlanExecutor other, ItemStore store, @Nullable Transaction transaction, @Nullable ItemStore cached) {
+        this.cached = cached;
         this.definitions = other.definitions;
         this.store = store;
         this.catalog = other.catalog;
@@ -148,12 +149,12 @@ public final class PlanExecutor {
 
     /** The same on a store that is laid over this one's. */
     public PlanExecutor on(ItemStore other) {
-        return new PlanExecutor(this, other, transaction);
+        return new PlanExecutor(this, other, transaction, null);
     }
 
     /** The same on the store of a statement of a transaction. */
     public PlanExecutor in(Transaction open, ItemStore statementStore) {
-        return new PlanExecutor(this, statementStore, open);
+        return new PlanExecutor(this, statementStore, open, open.reads().mayReadStale() ? cached : null);
     }
 
     /**
@@ -306,7 +307,7 @@ public final class PlanExecutor {
                             ? "a dry run would not see the writes of this transaction; commit them first"
                             : "IN_PARTS, RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
         }
-        PlanExecutor alone = new PlanExecutor(this, transactions.store(), null);
+        PlanExecutor alone = new PlanExecutor(this, transactions.store(), null, null);
         return new BulkRun(new BulkTarget(
                         catalog,
                         alone.context(arguments, execution, true),
@@ -426,7 +427,7 @@ public final class PlanExecutor {
                         .noneMatch(access -> Objects.requireNonNullElse(
                                 access.consistent(), execution.options().consistentReads()));
         return isCached
-                ? opening.apply(on(cached).context(arguments, execution))
+                ? opening.apply(new PlanExecutor(this, cached, null, null).context(arguments, execution))
                 : rows(query, context(arguments, execution), opening);
     }
 

@@ -63,6 +63,14 @@ public final class ReadIsolation {
         readsKeysInSnapshot = true;
     }
 
+    /** Whether a cache may answer. A read-only transaction without a snapshot has no state that a cached page could break. */
+    public boolean mayReadStale() {
+        return isReadOnly
+                && !checksReads()
+                && !transaction.hasWrites()
+                && shared.capabilities().snapshots() == Snapshot.Support.NONE;
+    }
+
     private boolean opensSnapshotAtOnce() {
         return isReadOnly || readsKeysInSnapshot;
     }

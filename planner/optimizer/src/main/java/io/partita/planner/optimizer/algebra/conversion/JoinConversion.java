@@ -37,7 +37,7 @@ final class JoinConversion {
                     convert(JoinKind.LEFT, right, left, condition.swapped(width)),
                     right.fields().size());
         }
-        leaves.estimator().noteChoice();
+        leaves.estimator().noteJoin();
         ConvertedRelation.Rows leftRows = leaves.rows(left);
         ConvertedRelation.Rows ahead = lookedUp(kind, leftRows, right, condition, false);
         if (kind == JoinKind.INNER) {

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.optimizer.algebra.node.ItemsRel;
 import io.partita.planner.optimizer.estimate.Estimator;
+import io.partita.planner.optimizer.estimate.IndexTrust;
 import io.partita.planner.optimizer.path.ItemSource;
 import io.partita.planner.optimizer.path.NearestPaths;
 import io.partita.planner.optimizer.path.PushedDown;
@@ -52,6 +53,9 @@ public final class LeafAccess {
 
     /** A scan of so many items takes no longer than a few lookups. */
     private static final double FEW_ITEMS = 64;
+
+    /** About so many rows come with the first page of a scan for few. */
+    private static final double FIRST_ROWS = 8;
 
     private static final double LOOKUP_UNITS = 0.5;
     private static final double LARGE_COLLECTION = 50;
@@ -147,6 +151,19 @@ public final class LeafAccess {
             }
         }
         return rows(part);
+    }
+
+    /**
+     * The same for a join that looks up partners until it has so many rows. At a store without the engine, a scan then begins with a small page.
+     *
+     * @param keptShare of the rows of the table that find a partner
+     */
+    ConvertedRelation.Rows first(ConvertedRelation.Leaf leaf, long taken, double keptShare) {
+        ConvertedRelation.Rows all = some(leaf, taken);
+        double needed = Math.max(taken / keptShare, FIRST_ROWS);
+        return estimator.trust() == IndexTrust.FULL || isRefused(all) || needed >= all.rows()
+                ? all
+                : new ConvertedRelation.Rows(all.node(), all.fields(), needed, all.units() * needed / all.rows());
     }
 
     /** A subquery that is executed for each outer row reads a table again only where equalities or an order keep that short. */

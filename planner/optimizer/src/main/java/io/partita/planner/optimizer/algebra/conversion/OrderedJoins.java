@@ -151,7 +151,14 @@ final class OrderedJoins {
     private static boolean isJoinOfTables(RelNode node) {
         return isTable(node)
                 || ((node instanceof Project || node instanceof Join)
-                        && node.getInputs().stream().allMatch(OrderedJoins::isJoinOfTables));
+                        && node.getInputs().stream()
+                                .allMatch(input ->
+                                        isJoinOfTables(input) || (node instanceof Join && isDistinctValues(input))));
+    }
+
+    /** Whether a node has the values of a table that IN looks for. */
+    private static boolean isDistinctValues(RelNode node) {
+        return node instanceof Aggregate values && values.getAggCallList().isEmpty() && isTable(values.getInput());
     }
 
     private ConvertedRelation.@Nullable Rows table(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
@@ -167,9 +174,9 @@ final class OrderedJoins {
         return presorted == 0 ? null : first;
     }
 
-    /** A scan reads whole pages, so the first rows of an ordered primary key may cost much less. */
+    /** On the engine a scan reads whole pages, so the first rows of an ordered primary key may cost much less. */
     private ConvertedRelation.Rows firstRows(ConvertedRelation.Leaf leaf) {
-        ConvertedRelation.Rows any = leaves.some(leaf, limit);
+        ConvertedRelation.Rows any = leaves.first(leaf, Objects.requireNonNull(limit), keptShare);
         String key =
                 leaf.items().source().table().definition().key().partition().name();
         LeafAccess.Ordered byKey = leaves.orderedByValue(
@@ -270,7 +277,10 @@ final class OrderedJoins {
         for (int leading = 0; leading < inputs.size(); leading++) {
             List<SortTerm> own = within(terms, offset, inputs.get(leading));
             if (takesAnyOrder
-                    ? inputs.stream().skip(leading + 1L).noneMatch(OrderedJoins::seemsNarrow)
+                    ? !isDistinctValues(inputs.get(leading))
+                            && inputs.stream()
+                                    .skip(leading + 1L)
+                                    .noneMatch(later -> !isDistinctValues(later) && seemsNarrow(later))
                     : !own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
                 ConvertedRelation.Leaf leaf =

@@ -36,8 +36,10 @@ public final class ScanGate implements ReadGate {
         UNLESS_TINY
     }
 
+    private record Refused(ScanRefusal words, String reason) {}
+
     private final String verdict;
-    private final @Nullable String refusal;
+    private final @Nullable Refused refusal;
     private final Warns warns;
     private final PageSize.@Nullable Preview preview;
     private final List<ScanBound> bounds;
@@ -49,7 +51,7 @@ public final class ScanGate implements ReadGate {
 
     private ScanGate(
             String verdict,
-            @Nullable String refusal,
+            @Nullable Refused refusal,
             Warns warns,
             PageSize.@Nullable Preview preview,
             List<ScanBound> bounds) {
@@ -58,7 +60,7 @@ public final class ScanGate implements ReadGate {
 
     private ScanGate(
             String verdict,
-            @Nullable String refusal,
+            @Nullable Refused refusal,
             Warns warns,
             PageSize.@Nullable Preview preview,
             List<ScanBound> bounds,
@@ -136,7 +138,7 @@ public final class ScanGate implements ReadGate {
 
     /** A gate that lets nothing pass. */
     public static ScanGate refusing(ScanRefusal refusal, String reason) {
-        return new ScanGate("would read " + reason, refusal.message(reason), Warns.NEVER, null, List.of());
+        return new ScanGate("would read " + reason, new Refused(refusal, reason), Warns.NEVER, null, List.of());
     }
 
     /** A scan that is none, because the store knows how many items there are. */
@@ -188,7 +190,11 @@ public final class ScanGate implements ReadGate {
      */
     public void pass(ReadContext context) {
         if (refusal != null) {
-            throw new QueryException(QueryErrorCode.SCAN_REFUSED, refusal);
+            boolean isReportAtAmazon =
+                    !context.isOfWrite() && !context.store().capabilities().hasEngine();
+            throw new QueryException(
+                    QueryErrorCode.SCAN_REFUSED,
+                    isReportAtAmazon ? refusal.words.ofReport(refusal.reason) : refusal.words.message(refusal.reason));
         } else if (mayStop()) {
             context.scans().letPassLimited();
         }
