@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,8 @@ public final class Exporter {
     private final CsvLosses losses = new CsvLosses();
     private final Set<String> noted = new HashSet<>();
 
-    /** The columns in which JSON's null has become NULL. */
-    private final Set<String> lostNulls = new TreeSet<>();
+    /** The JSON columns with a null, or with a string of JSON text, that the file does not mark. */
+    private final Set<String> unmarked = new TreeSet<>();
 
     private long expectedRows = -1;
     private long rows;
@@ -119,7 +120,7 @@ public final class Exporter {
             printer.row(reader.cells());
             for (int i = 0; i < labels.size(); i++) {
                 if (reader.isJsonNull(i + 1)) {
-                    lostNulls.add(labels.get(i));
+                    unmarked.add(labels.get(i));
                 } else {
                     losses.add(labels.get(i), stored.getStored(i + 1));
                 }
@@ -162,7 +163,7 @@ public final class Exporter {
     /** The rows of a Parquet file are first written as plain JSON. */
     private void write(Map<?, ?> item, FileForm form, List<String> stored, List<String> jsonNulls) throws IOException {
         if (form == FileForm.PARQUET) {
-            lostNulls.addAll(jsonNulls);
+            unmarked.addAll(jsonNulls);
         }
         output.append(
                         form == FileForm.DYNAMODB_JSON
@@ -205,15 +206,27 @@ public final class Exporter {
         JsonColumns json = JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
             ConvertedValues converted = new ConvertedValues(connection, table);
-            forEachItem(sql, item -> write(item, form, converted.in(item), json.withNull(item)));
+            forEachItem(sql, item -> {
+                List<String> texts = json.withJsonText(item);
+                if (form == FileForm.PARQUET) {
+                    unmarked.addAll(texts);
+                }
+                write(
+                        item,
+                        form,
+                        Stream.concat(converted.in(item).stream(), texts.stream())
+                                .toList(),
+                        json.withNull(item));
+            });
         } else {
             List<String> columns = attributes(table, sql, first);
             printer.columns(columns);
             forEachItem(sql, stored -> {
                 List<String> jsonNulls = json.withNull(stored);
-                lostNulls.addAll(jsonNulls);
+                unmarked.addAll(jsonNulls);
+                unmarked.addAll(json.withJsonText(stored));
                 Map<?, ?> item = withNulls(stored, jsonNulls);
-                printer.row(cells(json.quoted(item), columns));
+                printer.row(cells(json.quoted(item, false), columns));
                 item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();
             });
@@ -226,8 +239,10 @@ public final class Exporter {
         checkOutput();
         printer.notes().forEach(progress::note);
         losses.notes().forEach(progress::note);
-        lostNulls.forEach(name -> progress.note("column " + name
-                + " has JSON's null, which an import of this file may read as NULL; export as .jsonl to keep it"));
+        unmarked.forEach(
+                name -> progress.note(
+                        "column " + name
+                                + " has JSON's null or a string of JSON text, which an import of this file may read otherwise; export as .jsonl to keep them"));
     }
 
     private interface ItemAction {

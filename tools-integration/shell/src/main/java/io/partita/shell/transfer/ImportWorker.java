@@ -71,7 +71,7 @@ final class ImportWorker {
     }
 
     private Map<?, ?> parameter(Item item) {
-        return keepsValues(item) ? item.attributes() : json.quoted(item.attributes());
+        return keepsValues(item) ? item.attributes() : json.quoted(item.attributes(), item.isAsStored());
     }
 
     private void write(PreparedStatement insert, List<Item> batch) {

@@ -33,18 +33,30 @@ record JsonColumns(Set<String> names) {
         return new JsonColumns(names);
     }
 
-    /** The item with quotes around its strings in these columns. The text of a map or a list is JSON text already. */
-    Map<?, ?> quoted(Map<?, ?> item) {
+    /**
+     * The item with quotes around its strings in these columns.
+     *
+     * @param isAsStored whether the text of a map or a list is a string too. Otherwise it is JSON text already
+     */
+    Map<?, ?> quoted(Map<?, ?> item, boolean isAsStored) {
         if (names.isEmpty()) {
             return item;
         }
         Map<Object, @Nullable Object> quoted = new LinkedHashMap<>(item);
         for (String name : names) {
-            if (item.get(name) instanceof String text && !JsonValues.isDocument(text)) {
+            if (item.get(name) instanceof String text && (isAsStored || !JsonValues.isDocument(text))) {
                 quoted.put(name, JsonText.of(text));
             }
         }
         return quoted;
+    }
+
+    /** The columns in which an item has a string that an import would read as a map or a list. */
+    List<String> withJsonText(Map<?, ?> item) {
+        return names.stream()
+                .filter(name -> item.get(name) instanceof String text && JsonValues.isDocument(text))
+                .sorted()
+                .toList();
     }
 
     /** The columns in which an item has JSON's null, which the dialect postgresql stores as a binary. */

@@ -223,7 +223,7 @@ class RoundTripTest {
         connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, "postgresql");
         execute("CREATE TABLE things (id INT PRIMARY KEY, d JSONB)");
         execute("CREATE TABLE copies (id INT PRIMARY KEY, d JSONB)");
-        execute("INSERT INTO things VALUES (1, 'null'), (2, NULL), (3, '\"null\"'), (4, '[null]')");
+        execute("INSERT INTO things VALUES (1, 'null'), (2, NULL), (3, '\"null\"'), (4, '[null]'), (5, '\"[1]\"')");
         assertThat(copy(form, null).failed()).isZero();
         if (form == FileForm.CSV || form == FileForm.PARQUET) {
             assertThat(notes).anyMatch(note -> note.startsWith("column d has JSON's null"));

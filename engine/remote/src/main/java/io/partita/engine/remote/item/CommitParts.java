@@ -1,6 +1,8 @@
 package io.partita.engine.remote.item;
 
 import io.partita.engine.api.draft.Publication;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.item.ItemSize;
@@ -15,10 +17,13 @@ import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.value.RequestJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse;
 
 /**
@@ -79,8 +84,21 @@ final class CommitParts {
                 : 0;
     }
 
-    /** Sends all parts, from the first one on, and returns the capacity of the commit. */
+    /** Sends all parts, and returns the capacity of the commit. A node that takes over from another lacks the earlier parts, so it gets all again. */
     Consumed send() {
+        Set<DynamoDbClient> asked = new HashSet<>();
+        try {
+            return send(asked);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.UNAVAILABLE || asked.size() < 2) {
+                throw failure;
+            }
+            return send(asked);
+        }
+    }
+
+    /** @param asked gets the clients of the nodes that it tries */
+    private Consumed send(Set<DynamoDbClient> asked) {
         int offset = 0;
         while (true) {
             ByteArrayOutputStream body = begin(offset);
@@ -88,11 +106,12 @@ final class CommitParts {
             boolean isLast = offset == writes.size();
             byte[] bytes = body.toByteArray();
             // An earlier part has no effect, so it may be repeated as a read is.
-            TransactWriteItemsResponse response = nodes.call(
-                    isLast ? CallEffect.WRITE : CallEffect.READ,
-                    tables,
-                    client -> client.transactWriteItems(request -> request.overrideConfiguration(
-                            OtherTarget.own(isLast && publication != null ? "CommitDraft" : "CommitItems", bytes))));
+            TransactWriteItemsResponse response =
+                    nodes.call(isLast ? CallEffect.WRITE : CallEffect.READ, tables, client -> {
+                        asked.add(client);
+                        return client.transactWriteItems(request -> request.overrideConfiguration(
+                                OtherTarget.own(isLast && publication != null ? "CommitDraft" : "CommitItems", bytes)));
+                    });
             if (isLast) {
                 return response.consumedCapacity().stream()
                         .map(Units::transacted)

@@ -14,6 +14,9 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -32,10 +35,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -172,6 +178,27 @@ final class SeveralRoutersTest {
             routers.forEach(Router::close);
             assertThat(failure(zoned::listTables).code()).isEqualTo(ErrorCode.UNAVAILABLE);
             assertThat(stranger.answers).hasValue(0);
+        }
+    }
+
+    @Test
+    void aLargeCommitGoesOnAtAnotherOne() {
+        List<WriteRequest> writes = IntStream.range(0, 5_000)
+                .<WriteRequest>mapToObj(i -> new WriteRequest.Put("things", item("pk", "k" + i), WriteOptions.DEFAULT))
+                .toList();
+        Router first = routers.get(0);
+        try (ItemStore store = store(
+                new Cluster("a", true, DEFAULT_SILENCE),
+                first.address(),
+                routers.get(1).address())) {
+            int before = asked(store, first);
+            CompletableFuture<Void> closing = CompletableFuture.runAsync(() -> {
+                await(() -> first.answers.get() > before + 5);
+                first.close();
+            });
+            Consumed unused = store.commit(new TransactWriteRequest(writes, RequestToken.unique(UUID.randomUUID())));
+            closing.join();
+            assertThat(behind.count("things", null, true)).hasValue(5_001);
         }
     }
 

@@ -15,6 +15,7 @@ import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.StoredTimeText;
 import io.partita.planner.values.expression.TextReadings;
+import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.implicit.JsonCoercion;
@@ -113,7 +114,9 @@ public final class CommonType {
         return value instanceof Scalar.Argument
                 || quotedText(value) != null
                 || (value instanceof Scalar.Constant constant
-                        && constant.value().type() == AttributeType.NULL);
+                        && constant.value().type() == AttributeType.NULL
+                        && constant.type() != SqlType.JSON
+                        && constant.type() != SqlType.BINARY);
     }
 
     private static @Nullable String quotedText(Scalar value) {
@@ -264,13 +267,28 @@ public final class CommonType {
                 && documents.expressions().binding().has(Meaning.POSTGRESQL_TIMES)) {
             return Conversions.castOf(DialectBinder.read(TypedInput.TEXT, value, type), type);
         } else if (text != null) {
-            return literal(text, type).orElse(value);
+            return Optional.ofNullable(
+                            inPostgresql(value, type, documents.expressions().binding()))
+                    .or(() -> literal(text, type))
+                    .orElse(value);
         } else if (value instanceof Scalar.Argument && type.stored() == AttributeType.N) {
             return Coercion.NUMBER.of(value);
         }
         boolean needsForm = (type.isTimestamp() && types.of(value) == SqlType.DATE)
                 || (type == SqlType.INTERVAL && value instanceof Scalar.Argument);
         return needsForm ? TimeComparison.call(ScalarFunctions.TIME_FORM, value, type) : value;
+    }
+
+    /** A quoted literal as PostgreSQL reads it beside JSON or bytes. It is null for other types, and in other dialects. */
+    public static @Nullable Scalar inPostgresql(Scalar literal, SqlType type, Binding binding) {
+        if (!binding.has(Meaning.JSON_VALUES)) {
+            return null;
+        }
+        return type == SqlType.JSON
+                ? JsonCoercion.JSONB.of(literal)
+                : type == SqlType.BINARY
+                        ? Conversions.castOf(new Scalar.Call(TypedText.BYTEA, List.of(literal)), type)
+                        : null;
     }
 
     private static Optional<Scalar> literal(String text, SqlType type) {

@@ -36,7 +36,8 @@ public final class OperandCoercion {
     Scalar withinCondition(Supplier<Scalar> predicate) {
         conditionDepth++;
         try {
-            return predicate.get();
+            Scalar bound = predicate.get();
+            return conditionDepth == 1 ? StoredValue.requiredWhereHidden(bound) : bound;
         } finally {
             conditionDepth--;
         }

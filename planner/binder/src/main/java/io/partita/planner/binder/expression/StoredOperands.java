@@ -15,6 +15,7 @@ import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.SourceName;
 import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.StoredValue;
+import io.partita.planner.values.expression.TextReadings;
 import io.partita.planner.values.expression.UntypedText;
 import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.type.ColumnDescription;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -179,6 +181,8 @@ final class StoredOperands {
                 : (isKey && !asksOrder) || !(isOpen || types.of(subject) == SqlType.STRING)) {
             return operands;
         }
+        boolean isMixed = IntStream.range(0, operands.size())
+                .anyMatch(place -> isNoTime(written.get(place), operands.get(place)));
         List<Scalar> typed = new ArrayList<>(operands);
         for (int place = 0; place < operands.size(); place++) {
             Scalar literal = operands.get(place);
@@ -188,7 +192,7 @@ final class StoredOperands {
                         table == null ? null : binding.catalog().samples().forms(table);
                 if (sample == null
                         || binding.literals()
-                                .answer(known -> isKey
+                                .answer(known -> isKey || isMixed
                                         ? sample.sortsWrongly(attribute, formOf(known.value(literal)))
                                         : sample.mayHoldTimes(attribute))) {
                     typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
@@ -196,6 +200,17 @@ final class StoredOperands {
             }
         }
         return typed;
+    }
+
+    /** Whether an operand is a literal that cannot be compared with a time. */
+    private boolean isNoTime(Expression written, Scalar operand) {
+        return written instanceof Expression.BooleanLiteral
+                || (written instanceof Expression.StringLiteral
+                        && expressions
+                                .binding()
+                                .literals()
+                                .answer(known -> known.value(operand) instanceof AttributeValue.StringValue text
+                                        && TextReadings.time(text.value()) == null));
     }
 
     private static @Nullable AttributeValue formOf(@Nullable AttributeValue value) {

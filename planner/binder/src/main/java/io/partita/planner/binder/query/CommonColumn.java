@@ -148,6 +148,10 @@ final class CommonColumn {
                     ? TypedNumbers.inCommon(value, branch.column().certainForm(), common.form())
                     : value;
         }
+        Scalar read = CommonType.inPostgresql(value, type, binding);
+        if (read != null) {
+            return read;
+        }
         SqlType target = type.stored() == AttributeType.N
                 ? SqlType.NUMBER
                 : type == SqlType.LOCAL_TIMESTAMP ? SqlType.TIMESTAMP : type;

@@ -60,6 +60,6 @@ final class MirrorRows {
                 mirror.progress().items(),
                 mirror.progress().expected(),
                 Math.round(mirror.progress().readUnits()),
-                mirror.problem());
+                state.equals("stale") && mirror.problem() == null ? mirror.obstacle(now) : mirror.problem());
     }
 }

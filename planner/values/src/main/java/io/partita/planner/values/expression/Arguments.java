@@ -221,6 +221,10 @@ public record Arguments(
         if (execution == null || !Truth.isKnown(value)) {
             return;
         }
+        if (row instanceof ItemRow stored && stored.isAssigned()) {
+            throw StoredValue.unassignable(operand, value, expected);
+        }
+        execution.noteOtherType();
         if (operand.isConstant()) {
             String name = SourceName.of(operand);
             execution.warn(new Warning(

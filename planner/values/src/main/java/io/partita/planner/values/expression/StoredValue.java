@@ -14,6 +14,7 @@ import io.partita.planner.values.row.ValueOrder;
 import io.partita.planner.values.type.SqlType;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a value of a document table, which an application may have stored with any type, to the type that its place needs. */
@@ -35,6 +36,9 @@ public enum StoredValue implements ScalarFunction {
     BOOLEAN_IF_FIT(AttributeType.BOOL, false);
 
     private static final int LONGEST_SHOWN = 100;
+    private static final Set<String> HIDING =
+            Set.of("COALESCE", "NVL", "IFNULL", "GREATEST", "LEAST", "IS NULL", "IS MISSING");
+    private static final Set<String> COMPARING = Set.of("=", "<>", "<", "<=", ">", ">=", "BETWEEN", "IN");
 
     private final AttributeType type;
     private final boolean isRequired;
@@ -80,6 +84,26 @@ public enum StoredValue implements ScalarFunction {
         return call.function() == NUMBER || call.function() == REQUIRED_NUMBER
                 ? unread(call.operands().get(0))
                 : withoutNumberReadings(call);
+    }
+
+    /** A condition in which a value that is no number fails, wherever a function would take its unknown result for NULL. */
+    public static Scalar requiredWhereHidden(Scalar condition) {
+        return required(condition, false);
+    }
+
+    private static Scalar required(Scalar scalar, boolean isHidden) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            return scalar;
+        }
+        String symbol = call.function().symbol();
+        boolean hides = HIDING.contains(symbol) || (isHidden && !COMPARING.contains(symbol));
+        List<Scalar> operands = call.operands().stream()
+                .map(operand -> required(operand, hides))
+                .toList();
+        ScalarFunction function = isHidden && call.function() == NUMBER ? REQUIRED_NUMBER : call.function();
+        return function == call.function() && operands.equals(call.operands())
+                ? call
+                : new Scalar.Call(function, operands);
     }
 
     private boolean keepsUnfit() {
@@ -179,6 +203,19 @@ public enum StoredValue implements ScalarFunction {
     private static String shown(AttributeValue one, AttributeValue other) {
         boolean isFirst = ValueOrder.ASCENDING.compare(one, other) < 0;
         return shown(isFirst ? one : other) + " and " + shown(isFirst ? other : one);
+    }
+
+    /** The error of a value that an assignment cannot use. It converts no text, because the application may need the result as text too. */
+    static QueryException unassignable(Scalar source, AttributeValue value, String expected) {
+        String cure = expected.equals("NUMBER")
+                        && value instanceof StringValue text
+                        && TextReadings.number(text.value()) != null
+                ? "to store a number, write CAST(" + written(source) + " AS NUMBER)"
+                : "convert it with CAST, or leave such rows out with TYPEOF(" + written(source) + ") or TRY_CAST";
+        return new QueryException(
+                QueryErrorCode.TYPE_MISMATCH,
+                "an assignment cannot use " + Objects.requireNonNullElse(SourceName.of(source), "an operand") + " = "
+                        + shown(value) + ", which is not of type " + expected + "; " + cure);
     }
 
     private static String shown(AttributeValue value) {

@@ -77,7 +77,7 @@ public final class TextReadings {
     }
 
     /** Reads a timestamp, or a date as its midnight. */
-    static @Nullable Temporal time(String text) {
+    public static @Nullable Temporal time(String text) {
         return timestamp(text.length() == DATE_LENGTH ? text + "T00:00" : text);
     }
 

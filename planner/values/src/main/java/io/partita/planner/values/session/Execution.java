@@ -58,6 +58,7 @@ public final class Execution extends CallLimit {
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private volatile boolean checksOrders;
+    private volatile boolean hasOtherTypes;
     private volatile boolean checksGroups;
     private boolean isInDraft;
     private TransactionOptions.@Nullable AtomicStatements sessionAtomicity;
@@ -510,6 +511,15 @@ public final class Execution extends CallLimit {
     /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
     public boolean warnsOfTypes() {
         return options.dialect().isSql();
+    }
+
+    public void noteOtherType() {
+        hasOtherTypes = true;
+    }
+
+    /** Whether an expression has met a value that it could not use because of its type. */
+    public boolean hasOtherTypes() {
+        return hasOtherTypes;
     }
 
     /** Has the keys of orders checked for numbers that an application has stored as text. */

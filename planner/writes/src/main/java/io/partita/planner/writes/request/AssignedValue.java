@@ -18,6 +18,8 @@ import io.partita.planner.values.expression.ScalarText;
 import io.partita.planner.values.expression.TextReadings;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.predicate.ScalarPaths;
+import io.partita.planner.values.row.ItemRow;
+import io.partita.planner.values.session.Execution;
 import io.partita.planner.writes.send.WriteKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +92,7 @@ final class AssignedValue {
     Update.Action action() {
         UpdateValue value = set.value();
         if (value instanceof WritePlan.Given given) {
-            return constant(given.value().evaluate(item, arguments));
+            return constant(checked(given.value(), given.value().evaluate(item, arguments)));
         } else if (value instanceof WritePlan.Computed computed) {
             return constant(evaluate(computed.value()));
         }
@@ -136,7 +138,15 @@ final class AssignedValue {
                                 + "; an operand has a type that the expression does not take" + conversion(paths));
             }
         }
-        return value;
+        return checked(scalar, value);
+    }
+
+    /** Fails if a function such as COALESCE has hidden an operand of a wrong type. Only a warning of that kind makes it look again. */
+    private @Nullable AttributeValue checked(Scalar scalar, @Nullable AttributeValue value) {
+        Execution execution = arguments.execution();
+        return execution != null && execution.hasOtherTypes()
+                ? scalar.evaluate(new ItemRow(item, true), arguments)
+                : value;
     }
 
     /** An assignment converts no text by itself, because the application may need the result as text too. */

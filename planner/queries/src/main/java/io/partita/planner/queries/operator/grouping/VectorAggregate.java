@@ -354,12 +354,16 @@ final class VectorAggregate {
                 states.add(accumulator.state());
             }
         }
-        // A value that several groups have travels once.
+        // A value that several groups have travels once. An odd number marks a group whose value has come before, and
+        // its place follows.
         Map<AttributeValue, Integer> places = new LinkedHashMap<>();
         numbers.writeVariable(distinct.size());
         for (Seen each : distinct) {
-            numbers.writeVariable(each.group);
-            numbers.writeVariable(places.computeIfAbsent(each.value, value -> places.size()));
+            Integer place = places.putIfAbsent(each.value, places.size());
+            numbers.writeVariable(2L * each.group + (place == null ? 0 : 1));
+            if (place != null) {
+                numbers.writeVariable(place);
+            }
         }
         states.addAll(places.keySet());
         return AttributeValue.of(List.of(AttributeValue.of(numbers.toByteArray()), AttributeValue.of(states)));
@@ -382,8 +386,10 @@ final class VectorAggregate {
         }
         List<AttributeValue> values = new ArrayList<>();
         states.forEachRemaining(values::add);
+        int next = 0;
         for (int left = numbers.readVariableInt(); left > 0; left--) {
-            note(numbers.readVariableInt(), values.get(numbers.readVariableInt()));
+            int marked = numbers.readVariableInt();
+            note(marked / 2, values.get(marked % 2 == 0 ? next++ : numbers.readVariableInt()));
         }
         isUnpacked = true;
     }

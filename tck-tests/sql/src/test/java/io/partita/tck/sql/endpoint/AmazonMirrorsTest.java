@@ -1,0 +1,72 @@
+package io.partita.tck.sql.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.remote.doctored.AmazonImitation;
+import io.partita.engine.remote.doctored.Answer;
+import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.sql.preservation.Answers;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A mirror of a table at Amazon, whose user has the fewest permissions. */
+@Tag("ci")
+final class AmazonMirrorsTest {
+
+    private static final Set<String> ALLOWED =
+            Set.of("DescribeTable", "Scan", "ListStreams", "DescribeStream", "GetShardIterator", "GetRecords");
+
+    @AutoClose
+    private final AmazonImitation amazon = new AmazonImitation(table -> true, false);
+
+    private final Set<String> allowed = new CopyOnWriteArraySet<>(ALLOWED);
+    private final AtomicInteger scans = new AtomicInteger();
+
+    @Test
+    void itFillsAndFollowsAndSaysWhatIsDenied() throws Exception {
+        try (Connection source = DriverManager.getConnection(amazon.url())) {
+            Answers.run(
+                    source,
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
+                    "INSERT INTO app (pk, n) VALUES ('a', 1), ('b', 2)");
+        }
+        amazon.with((request, service) -> {
+            scans.addAndGet(request.is("Scan") ? 1 : 0);
+            return allowed.contains(request.operation())
+                    ? service.apply(request)
+                    : Answer.error(400, "AccessDeniedException");
+        });
+        Properties properties = new Properties();
+        properties.putAll(Map.of("mirror", amazon.urlOfAnotherProcess(), "mirrorTables", "app"));
+        try (Connection mirror = DriverManager.getConnection("jdbc:partita:mem:" + UUID.randomUUID(), properties)) {
+            Eventually.holds(
+                    () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("following"));
+            scans.set(0);
+            WriteResponse unused = amazon.store()
+                    .write(new WriteRequest.Put(
+                            "app",
+                            Item.of(Map.of("pk", AttributeValue.of("c"), "n", AttributeValue.of(4))),
+                            WriteOptions.DEFAULT));
+            Eventually.holds(() ->
+                    assertThat(Answers.run(mirror, "SELECT SUM(n) FROM app")).isEqualTo("7"));
+            allowed.remove("GetRecords");
+            Eventually.holds(
+                    () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("allow DescribeTable"));
+            assertThat(scans).hasValue(0);
+        }
+    }
+}
