@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Makes the groups of a statement of those of its pages. It merges them in the table of the first page, if that has one and they fit. */
 public final class MergedGroups {
 
+    /** What the classes and the caches of a process take of the smallest heap. */
+    private static final long TAKEN_BYTES = 48 << 20;
+
+    /** Groups that turn out too many are on the heap three times: in their table, as tuples, and in the operator that spills them. */
+    private static final long MOST_BYTES =
+            Math.max(1 << 20, (Runtime.getRuntime().maxMemory() - TAKEN_BYTES) / 8);
+
     private MergedGroups() {}
 
     /**
@@ -82,7 +89,8 @@ public final class MergedGroups {
     private static boolean hasRoom(MemoryBound memory, @Nullable Row row) {
         VectorGroups groups = groupsOf(row);
         long bytes = memory.held() + (groups == null ? 0 : groups.heapBytes());
-        return !memory.isFull() && bytes <= memory.execution().options().maxIntermediateBytes() / 2;
+        return !memory.isFull()
+                && bytes <= Math.min(MOST_BYTES, memory.execution().options().maxIntermediateBytes() / 2);
     }
 
     private static @Nullable VectorGroups groupsOf(@Nullable Row row) {
