@@ -15,6 +15,10 @@ public final class MemoryBound {
     /** The entry of a hash table, or a small object and its place in a list; counted with everything that is added. */
     public static final int OVERHEAD = 48;
 
+    /** The heap beside the 48 MB that the classes and the least caches of a process take. */
+    public static final long SPARE_HEAP =
+            Math.max(16 << 20, Runtime.getRuntime().maxMemory() - (48 << 20));
+
     /** The part of the statement's bound from which on an operator packs its rows. */
     private static final int UNPACKED_SHARE = 16;
 

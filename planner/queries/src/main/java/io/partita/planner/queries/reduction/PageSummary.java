@@ -38,8 +38,7 @@ final class PageSummary {
     private static final long MOST_ROW_BYTES = 1 << 20;
 
     /** Of the heap, for rows and groups. A scan has several pages at a time, so a small heap takes less. */
-    private static final long MOST_HELD_BYTES =
-            Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 32);
+    private static final long MOST_HELD_BYTES = Math.min(24 << 20, MemoryBound.SPARE_HEAP / 32);
 
     /** Batches go on to the next place at which their page may end, unless they exceed these bounds so many times. */
     private static final int EXCESS = 2;

@@ -17,12 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Makes the groups of a statement of those of its pages. It merges them in the table of the first page, if that has one and they fit. */
 public final class MergedGroups {
 
-    /** What the classes and the caches of a process take of the smallest heap. */
-    private static final long TAKEN_BYTES = 48 << 20;
-
     /** Groups that turn out too many are on the heap three times: in their table, as tuples, and in the operator that spills them. */
-    private static final long MOST_BYTES =
-            Math.max(1 << 20, (Runtime.getRuntime().maxMemory() - TAKEN_BYTES) / 8);
+    private static final long MOST_BYTES = MemoryBound.SPARE_HEAP / 8;
 
     private MergedGroups() {}
 
@@ -46,7 +42,7 @@ public final class MergedGroups {
                     .<Scalar>mapToObj(Scalar.Column::new)
                     .toList();
             memory.release();
-            return Grouping.merge(node, keys, keys.size(), tuples(all, row, states), context);
+            return Grouping.merge(node, keys, keys.size(), new StateTuples(all, row, states), context);
         } catch (RuntimeException failure) {
             memory.release();
             throw failure;
@@ -59,7 +55,7 @@ public final class MergedGroups {
         try {
             Row row = states.next();
             VectorGroups all = hasRoom(memory, row) ? groupsOf(row) : null;
-            return tuples(all, all == null ? row : absorb(all, states, memory), states);
+            return new StateTuples(all, all == null ? row : absorb(all, states, memory), states);
         } catch (RuntimeException failure) {
             states.close();
             throw failure;
@@ -121,31 +117,38 @@ public final class MergedGroups {
         };
     }
 
-    /** The states of some groups, of one more row, and of the rest. */
-    private static Cursor<Row> tuples(@Nullable VectorGroups first, @Nullable Row second, Cursor<Row> rest) {
-        return new Cursor<>() {
-            private Iterator<Tuple> states =
+    /** The states of some groups, of one more row, and of the rest. It keeps no page that it has passed. */
+    private static final class StateTuples implements Cursor<Row> {
+
+        private final Cursor<Row> rest;
+        private Iterator<Tuple> states;
+        private @Nullable Row waiting;
+
+        StateTuples(@Nullable VectorGroups first, @Nullable Row second, Cursor<Row> rest) {
+            this.states =
                     first == null ? Collections.emptyIterator() : first.states().iterator();
-            private @Nullable Row waiting = second;
+            this.waiting = second;
+            this.rest = rest;
+        }
 
-            @Override
-            public @Nullable Row next() {
-                while (!states.hasNext()) {
-                    Row row = waiting;
-                    waiting = row == null ? null : rest.next();
-                    VectorGroups groups = groupsOf(row);
-                    if (groups == null) {
-                        return row;
-                    }
-                    states = groups.states().iterator();
+        @Override
+        public @Nullable Row next() {
+            while (!states.hasNext()) {
+                states = Collections.emptyIterator();
+                Row row = waiting;
+                waiting = row == null ? null : rest.next();
+                VectorGroups groups = groupsOf(row);
+                if (groups == null) {
+                    return row;
                 }
-                return states.next();
+                states = groups.states().iterator();
             }
+            return states.next();
+        }
 
-            @Override
-            public void close() {
-                rest.close();
-            }
-        };
+        @Override
+        public void close() {
+            rest.close();
+        }
     }
 }
