@@ -28,6 +28,6 @@ public interface TableExport {
 
     Manifest manifest();
 
-    /** @param file counts from 0 */
+    /** Opens a file, whose numbers begin at 0. */
     Items open(int file);
 }

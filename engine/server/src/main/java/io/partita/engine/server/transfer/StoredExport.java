@@ -31,7 +31,7 @@ public final class StoredExport implements TableExport {
 
     private record Contents(Manifest manifest, String format, List<String> keys) {}
 
-    /** @param location a directory, or an address such as {@code s3://bucket/AWSDynamoDB/ID} */
+    /** The export in a directory, or at an address such as {@code s3://bucket/AWSDynamoDB/ID}. */
     public StoredExport(String location) {
         this.location = location;
     }
