@@ -709,7 +709,7 @@ public sealed interface Statement extends Node {
 
     // ---- everything else ----
 
-    /** @param idleOptions those of PostgreSQL, such as {@code COSTS FALSE}, which change no plan */
+    /** Asks for the plan of a statement. Its idle options are those of PostgreSQL, such as {@code COSTS FALSE}, which change no plan. */
     record Explain(
             boolean analyze, ExplainFormat format, List<String> idleOptions, Statement statement, Position position)
             implements Statement {

@@ -192,7 +192,7 @@ final class StoredOperands {
                         table == null ? null : binding.catalog().samples().forms(table);
                 if (sample == null
                         || binding.literals()
-                                .answer(known -> isKey || isMixed
+                                .answer(known -> (isKey || isMixed)
                                         ? sample.sortsWrongly(attribute, formOf(known.value(literal)))
                                         : sample.mayHoldTimes(attribute))) {
                     typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
