@@ -1,6 +1,5 @@
 package io.partita.tck.workbench;
 
-import io.partita.tck.fixtures.ThreeNodes;
 import static io.partita.tck.workbench.WorkbenchScene.MARKUP;
 import static io.partita.tck.workbench.WorkbenchScene.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
+import io.partita.tck.fixtures.ThreeNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -103,41 +103,53 @@ final class OperationsViewTest {
     }
 
     @Test
-void itShowsANodeOfAClusterThatIsAway(@TempDir Path directory) throws Exception {
-  try (ThreeNodes cluster = ThreeNodes.in(directory, i -> List.of("--no-auth"))) {
-    for (ServingProcess node : cluster.nodes()) { node.start("-XX:TieredStopAtLevel=1"); }
-    cluster.awaitReady();
-    try (WorkbenchProcess workbench = new WorkbenchProcess(cluster.nodes().get(0).url())) {
-      Browser page = scene.browser();
-      page.open(workbench.address());
-      page.shows("no tables").view("Operations");
-      page.shows("node-0", "node-1", "node-2", "zone-2", " leads");
-      Eventually.holds(() -> assertThat(page.texts(".badge.error")).isEmpty());
-      cluster.nodes().get(2).close();
-      Eventually.holds(() -> assertThat(page.texts(".badge.error")).contains("node-2").doesNotContain("no leader"));
+    void itShowsANodeOfAClusterThatIsAway(@TempDir Path directory) throws Exception {
+        try (ThreeNodes cluster = ThreeNodes.in(directory, i -> List.of("--no-auth"))) {
+            for (ServingProcess node : cluster.nodes()) {
+                node.start("-XX:TieredStopAtLevel=1");
+            }
+            cluster.awaitReady();
+            try (WorkbenchProcess workbench =
+                    new WorkbenchProcess(cluster.nodes().get(0).url())) {
+                Browser page = scene.browser();
+                page.open(workbench.address());
+                page.shows("no tables").view("Operations");
+                page.shows("node-0", "node-1", "node-2", "zone-2", " leads");
+                Eventually.holds(() -> assertThat(page.texts(".badge.error")).isEmpty());
+                cluster.nodes().get(2).close();
+                Eventually.holds(() -> assertThat(page.texts(".badge.error"))
+                        .contains("node-2")
+                        .doesNotContain("no leader"));
+            }
+        }
     }
-  }
-}
 
-@Test
-@SuppressWarnings("try") // The test kills the source early.
-void itShowsTheStateOfAMirror(@TempDir Path directory) throws Exception {
-  try (ServingProcess source = new ServingProcess(FreePorts.one(), directory.resolve("log"), List.of("server", "--no-auth", "--data=" + directory.resolve("source"))).start("-XX:TieredStopAtLevel=1").awaitReady()) {
-    try (Connection connection = DriverManager.getConnection(source.url()); Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE app (id STRING PARTITION KEY) WITH (stream = 'new')");
+    @Test
+    @SuppressWarnings("try") // The test kills the source early.
+    void itShowsTheStateOfAMirror(@TempDir Path directory) throws Exception {
+        try (ServingProcess source = new ServingProcess(
+                        FreePorts.one(),
+                        directory.resolve("log"),
+                        List.of("server", "--no-auth", "--data=" + directory.resolve("source")))
+                .start("-XX:TieredStopAtLevel=1")
+                .awaitReady()) {
+            try (Connection connection = DriverManager.getConnection(source.url());
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE app (id STRING PARTITION KEY) WITH (stream = 'new')");
+            }
+            try (WorkbenchProcess workbench =
+                    new WorkbenchProcess("jdbc:partita:mem:m?mirrorTables=app&mirrorMaxLag=3&mirror=" + source.url())) {
+                Browser page = scene.browser();
+                page.open(workbench.address());
+                page.shows("app").view("Operations");
+                page.shows("following");
+                source.close();
+                page.shows("stale");
+            }
+        }
     }
-    try (WorkbenchProcess workbench = new WorkbenchProcess("jdbc:partita:mem:m?mirrorTables=app&mirrorMaxLag=3&mirror=" + source.url())) {
-      Browser page = scene.browser();
-      page.open(workbench.address());
-      page.shows("app").view("Operations");
-      page.shows("following");
-      source.close();
-      page.shows("stale");
-    }
-  }
-}
 
-@Test
+    @Test
     @SuppressWarnings("try") // The test kills both processes early.
     void aServerAndThenTheWorkbenchGoAway(@TempDir Path directory) throws Exception {
         Browser page = scene.browser();
