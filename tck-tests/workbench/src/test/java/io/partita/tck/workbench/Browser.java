@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.partita.tck.fixtures.Eventually;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,10 +265,16 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    /** The file that the page has saved. */
+    /** The file that the page has saved. It is moved away, so that a later download of that name is not taken for it. */
     Path download(String name) {
         until(() -> assertThat(downloads.resolve(name)).isNotEmptyFile());
-        return downloads.resolve(name);
+        try {
+            return Files.move(
+                    downloads.resolve(name),
+                    Files.createTempDirectory(downloads, "taken").resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Browser shows(String... texts) {

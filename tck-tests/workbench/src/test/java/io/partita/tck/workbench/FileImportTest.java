@@ -112,7 +112,6 @@ final class FileImportTest {
                 .confirm("Import")
                 .shows("3,000 items written");
 
-        Files.delete(file);
         assertThat(scene.sql("SELECT SUM(discount) FROM sales")).isEqualTo("250");
     }
 
@@ -124,7 +123,7 @@ final class FileImportTest {
                 .click("Export")
                 .confirm("Export")
                 .shows("Saved as result.csv", "tags:string-set");
-        Files.delete(scene.browser().download("result.csv"));
+        assertThat(scene.browser().download("result.csv")).isNotEmptyFile();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.partita.tck.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +122,6 @@ final class KeptInputTest {
                 .confirm("Export");
         Path file = page.download("orders.csv");
         assertThat(file).content().contains("123").doesNotContain("45");
-        Files.delete(file);
 
         page.choose("Operator", "contains").type("Value", "5").click("Run").shows("1 item", "45");
         page.choose("Attribute", "day")

@@ -2,7 +2,6 @@ package io.partita.tck.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +77,6 @@ final class ModelChangesTest {
                 .click("Apply 2 changes")
                 .confirm("Apply");
 
-        Files.delete(file);
         assertThat(scene.sql(COLUMNS)).isEqualTo("id name kind born");
     }
 

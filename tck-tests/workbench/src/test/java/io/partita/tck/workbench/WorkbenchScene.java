@@ -23,6 +23,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,12 +59,11 @@ final class WorkbenchScene implements BeforeEachCallback, AfterEachCallback {
                     server;
                     workbench;
                     browser;
-                    Stream<Path> saved = Files.list(files)) {
-                for (Path file : saved.toList()) {
+                    Stream<Path> saved = Files.walk(files)) {
+                for (Path file : saved.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }
             }
-            Files.delete(files);
         }
     }
 

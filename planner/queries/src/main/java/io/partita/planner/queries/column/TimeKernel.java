@@ -65,6 +65,7 @@ final class TimeKernel implements VectorKernel {
     private final Scalar function;
 
     private final int firstLevel;
+    private final boolean isOrder;
     private final Arguments arguments;
     private final ResultCoder coder;
 
@@ -78,6 +79,7 @@ final class TimeKernel implements VectorKernel {
         this.operand = operand;
         this.function = function;
         this.firstLevel = firstLevel;
+        this.isOrder = function instanceof Scalar.Call call && call.function() == ScalarFunctions.TIME_ORDER;
         this.arguments = scalars.arguments();
         this.coder = new ResultCoder(scalars.memory());
         this.single = new CodeMemo(scalars.memory());
@@ -137,9 +139,29 @@ final class TimeKernel implements VectorKernel {
     }
 
     private long[] codes(ValueVector times) {
+        long[] midnights = isOrder && times.coding() instanceof TimeCoding days && !days.hasTimeOfDay()
+                ? midnights(times.codes(), days)
+                : null;
+        if (midnights != null) {
+            return midnights;
+        }
         return times.coding() instanceof TimeCoding input && input.hasTimeOfDay()
                 ? codes(times.codes(), input, firstLevel)
                 : single.map(times, row -> coder.code(function.evaluate(new Tuple(times.value(row)), arguments)));
+    }
+
+    /** A date is compared as its midnight in any zone, so two days give all others. Returns null if their results are no such seconds. */
+    private long @Nullable [] midnights(long[] days, TimeCoding input) {
+        long first = coder.code(function.evaluate(new Tuple(input.value(0)), arguments));
+        long second = coder.code(function.evaluate(new Tuple(input.value(1)), arguments));
+        if (!ValueVector.isCode(first) || second != first + TimeCoding.SECONDS_A_DAY) {
+            return null;
+        }
+        long[] codes = BatchArrays.unsetLongs(days.length);
+        for (int row = 0; row < days.length; row++) {
+            codes[row] = ValueVector.isCode(days[row]) ? first + days[row] * TimeCoding.SECONDS_A_DAY : days[row];
+        }
+        return codes;
     }
 
     private long[] codes(long[] times, TimeCoding input, int level) {

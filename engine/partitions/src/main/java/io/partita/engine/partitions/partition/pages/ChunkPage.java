@@ -29,6 +29,9 @@ final class ChunkPage implements BatchPage {
 
     private static final int STRIDE = 4 * RowBatch.ROWS;
 
+    /** Each place at which a page may end cuts a batch in two. So strides grow with the page, up to this factor. */
+    private static final int MOST_GROWTH = 16;
+
     private final PageRequest request;
     private final OrderedReads state;
     private final ChunkShape shape;
@@ -40,10 +43,11 @@ final class ChunkPage implements BatchPage {
     private int scannedCount;
     private long bytes;
 
-    /** The page may end after a stride of entries, and after each megabyte. These count from the last such place. */
+    /** The page may end after a stride of entries, or of a megabyte. These count from the last such place. */
     private int strideEntries;
 
     private long strideBytes;
+    private int growth = 1;
 
     private @Nullable ChunkRows rows;
 
@@ -179,12 +183,17 @@ final class ChunkPage implements BatchPage {
     /** Takes rows up to the next place at which the page may end. */
     private void take(ChunkRows chunk) {
         if (mayEnd()) {
+            growth = (int) Math.min(
+                    MOST_GROWTH,
+                    Math.max(1, Math.max(scannedCount / STRIDE, bytes / PageRequest.Bounds.PAGE_BYTES) / 2));
             strideEntries = 0;
             strideBytes = 0;
         }
-        int mostEntries = Math.min(STRIDE - strideEntries, request.bounds().entries() - scannedCount);
+        int mostEntries =
+                Math.min(growth * STRIDE - strideEntries, request.bounds().entries() - scannedCount);
         long mostBytes = Math.min(
-                PageRequest.Bounds.PAGE_BYTES - strideBytes, request.bounds().bytes() - bytes);
+                (long) growth * PageRequest.Bounds.PAGE_BYTES - strideBytes,
+                request.bounds().bytes() - bytes);
         int entries = 0;
         long size = 0;
         if (taken == 0 && chunk.size() <= mostEntries && chunk.bytes() < mostBytes) {
@@ -207,6 +216,6 @@ final class ChunkPage implements BatchPage {
 
     @Override
     public boolean mayEnd() {
-        return strideEntries == STRIDE || strideBytes >= PageRequest.Bounds.PAGE_BYTES;
+        return strideEntries == growth * STRIDE || strideBytes >= (long) growth * PageRequest.Bounds.PAGE_BYTES;
     }
 }
