@@ -8,6 +8,11 @@ import java.util.Objects;
 /** Values of any type in their stored bytes. A code is the place of a value among them, so equal values may have different codes. */
 public record ByteCoding(EncodedValues values) implements Coding {
 
+    /** So many characters fit into a code. */
+    public static final int MOST_BEGINNING = 8;
+
+    private static final int ASCII_BITS = 7;
+
     /** Enough for the text of a UUID. */
     private static final int MOST_KEY_WORDS = 5;
 
@@ -19,6 +24,51 @@ public record ByteCoding(EncodedValues values) implements Coding {
     @Override
     public long code(AttributeValue value) {
         return ValueVector.OTHER;
+    }
+
+    /**
+     * Codes that are equal only where texts begin with the same characters, for a {@link CodeMemo}. They stand for no values. A value has none unless it
+     * is a text whose first characters are of ASCII.
+     *
+     * @param characters at most {@link #MOST_BEGINNING}
+     */
+    public ValueVector beginnings(long[] codes, int characters) {
+        long[] keys = BatchArrays.unsetLongs(codes.length);
+        for (int row = 0; row < codes.length; row++) {
+            keys[row] = ValueVector.isCode(codes[row]) ? beginning((int) codes[row], characters) : codes[row];
+        }
+        return new ValueVector(keys, Beginnings.CODING);
+    }
+
+    private long beginning(int place, int characters) {
+        if (!values.isText(place)) {
+            return ValueVector.OTHER;
+        }
+        byte[] bytes = values.bytes();
+        int start = values.textStart(place);
+        // The first bit tells texts of different lengths apart.
+        long key = 1;
+        for (int at = start, end = Math.min(values.end(place), start + characters); at < end; at++) {
+            if (bytes[at] < 0) {
+                return ValueVector.OTHER;
+            }
+            key = (key << ASCII_BITS) | bytes[at];
+        }
+        return key;
+    }
+
+    private enum Beginnings implements Coding {
+        CODING;
+
+        @Override
+        public AttributeValue value(long code) {
+            throw new IllegalStateException("the beginning of a text is only a key");
+        }
+
+        @Override
+        public long code(AttributeValue value) {
+            return ValueVector.OTHER;
+        }
     }
 
     /** How many longs {@link #keys} needs for its longest value. */

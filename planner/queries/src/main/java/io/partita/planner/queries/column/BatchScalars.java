@@ -1,6 +1,8 @@
 package io.partita.planner.queries.column;
 
+import io.partita.engine.api.column.ByteCoding;
 import io.partita.engine.api.column.RowBatch;
+import io.partita.engine.api.column.ValueVector;
 import io.partita.engine.api.column.VectorExpression;
 import io.partita.engine.api.column.VectorKernel;
 import io.partita.engine.api.column.VectorMemory;
@@ -9,6 +11,7 @@ import io.partita.engine.api.reduction.BatchPage;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.SourceName;
+import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.predicate.PredicateSimplifier;
 import io.partita.planner.values.row.ItemRow;
 import io.partita.planner.values.row.Row;
@@ -104,7 +107,10 @@ public final class BatchScalars {
         boolean isRepeatable = !readsWholeRow(scalar);
         int[] read = isRepeatable ? columnsOf(scalar) : allColumns;
         VectorKernel kernel = isRepeatable && scalar instanceof Scalar.Call call ? kernels.of(call) : null;
-        VectorExpression determinant = isRepeatable && kernel == null ? ofOnlyOperand(scalar) : null;
+        VectorExpression determinant = isRepeatable ? ofBeginning(scalar) : null;
+        if (determinant == null && isRepeatable && kernel == null) {
+            determinant = ofOnlyOperand(scalar);
+        }
         if (determinant == null && isRepeatable && read.length == 1) {
             determinant = VectorExpression.complete(batch -> batch.vector(read[0]));
         }
@@ -113,6 +119,37 @@ public final class BatchScalars {
         }
         return VectorExpression.of(
                 kernel, (batch, row) -> scalar.evaluate(row(batch, row, read), arguments), determinant, memory);
+    }
+
+    /** The first characters of a text decide a slice of them. Returns null for any other scalar. */
+    private @Nullable VectorExpression ofBeginning(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call && call.function() instanceof LibraryFunction function)) {
+            return null;
+        }
+        List<Scalar> operands = call.operands();
+        int end = switch (function.symbol()) {
+            case "LEFT" -> count(operands.get(1));
+            case "SUBSTRING" ->
+                operands.size() == 3 ? count(operands.get(1)) + count(operands.get(2)) - 1 : Integer.MAX_VALUE;
+            default -> Integer.MAX_VALUE;
+        };
+        if (end > ByteCoding.MOST_BEGINNING) {
+            return null;
+        }
+        VectorExpression text = of(operands.get(0));
+        return VectorExpression.complete(batch -> {
+            ValueVector texts = text.of(batch);
+            return texts.coding() instanceof ByteCoding bytes ? bytes.beginnings(texts.codes(), end) : texts;
+        });
+    }
+
+    /** The value of a small, positive constant. For any other scalar it is more than a beginning has. */
+    private int count(Scalar scalar) {
+        AttributeValue value = ScalarKernels.constant(scalar, arguments);
+        return IntStream.rangeClosed(1, ByteCoding.MOST_BEGINNING)
+                .filter(each -> AttributeValue.of(each).equals(value))
+                .findFirst()
+                .orElse(ByteCoding.MOST_BEGINNING + 1);
     }
 
     /** A function of one operand has no more values than that. Returns null if it has several, or one that would be evaluated row by row. */

@@ -1,6 +1,7 @@
 package io.partita.planner.queries.column;
 
 import io.partita.engine.api.column.BatchArrays;
+import io.partita.engine.api.column.ByteCoding;
 import io.partita.engine.api.column.CodeMemo;
 import io.partita.engine.api.column.ResultCoder;
 import io.partita.engine.api.column.RowBatch;
@@ -127,8 +128,11 @@ final class TimeKernel implements VectorKernel {
     }
 
     @Override
-    public ValueVector of(RowBatch batch) {
+    public @Nullable ValueVector of(RowBatch batch) {
         ValueVector times = operand.of(batch);
+        if (times.coding() instanceof ByteCoding) {
+            return null;
+        }
         long[] codes = codes(times);
         while (coder.renew()) {
             Stream.of(pieces).forEach(CodeMemo::clear);

@@ -176,6 +176,31 @@ final class ColumnHistoriesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LEFT(v, 2)",
+                "LEFT(v, 8)",
+                "LEFT(v, -1)",
+                "SUBSTRING(v, 1, 3)",
+                "SUBSTRING(v, 2, 2)",
+                "SUBSTRING(v, 0, 3)",
+                "UPPER(SUBSTRING(v, 3, 6))"
+            })
+    void aSliceOfManyTextsGivesTheSame(String slice) throws SQLException {
+        String url = "jdbc:partita:file:" + directory + "?scanPolicy=allow";
+        try (Connection columns = DriverManager.getConnection(url);
+                Connection items = DriverManager.getConnection(url + "&pushDown=false")) {
+            Answers.run(
+                    columns,
+                    "CREATE TABLE t (id NUMBER PARTITION KEY)",
+                    "INSERT INTO t (id, v) SELECT g, LEFT(['a', 'ab', 'aä', 'äa', 'aö'][g % 5] || g * 7, g % 11) FROM GENERATE_SERIES(1, 3000) g",
+                    "INSERT INTO t (id, v) VALUES (-1, 12345), (-2, NULL), (-3, TRUE)");
+            String report = "SELECT " + slice + ", COUNT(*) FROM t GROUP BY 1 ORDER BY 1";
+            assertThat(Answers.run(columns, report)).isEqualTo(Answers.run(items, report));
+        }
+    }
+
     @Test
     void unitsDoNotDependOnTheCache() throws SQLException {
         try (Connection connection = connect("jdbc:partita:file:" + directory, "")) {

@@ -1,6 +1,7 @@
 package io.partita.planner.queries.operator.joins;
 
 import com.google.common.base.Suppliers;
+import io.partita.engine.api.column.BatchArrays;
 import io.partita.engine.api.column.KeyTable;
 import io.partita.engine.api.column.PackedColumn;
 import io.partita.engine.api.column.RowBatch;
@@ -33,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,9 +189,14 @@ public final class JoinTable implements AutoCloseable {
         Function<RowBatch, long[][]> reader = codes.reader(sought, scalars, false);
         return batch -> {
             int[] numbers = keys.find(reader.apply(batch), batch.size());
-            return batch.keep(IntStream.range(0, numbers.length)
-                    .filter(row -> numbers[row] >= 0)
-                    .toArray());
+            // The rows with a number take the places of those that were read, without a branch.
+            int count = 0;
+            for (int row = 0; row < numbers.length; row++) {
+                int found = ~numbers[row] >>> (Integer.SIZE - 1);
+                numbers[count] = row;
+                count += found;
+            }
+            return batch.keep(BatchArrays.first(numbers, count));
         };
     }
 
