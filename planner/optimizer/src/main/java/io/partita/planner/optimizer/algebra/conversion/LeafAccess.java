@@ -74,7 +74,7 @@ public final class LeafAccess {
     /** Beyond so many units, the plan is that of a report. Its scan of cached columns takes the time of so many times fewer lookups. */
     private static final double SHORT_UNITS = 500;
 
-    private static final double GAIN_OF_COLUMNS = 16;
+    private static final double GAIN_OF_COLUMNS = 24;
 
     /** The columns that reports read of a table of this size fit into the default cache. */
     private static final long CACHED_BYTES = Runtime.getRuntime().maxMemory() / 4;
