@@ -41,6 +41,11 @@ final class MirrorChanges {
     /** The number of a record that is older may soon be trimmed, and is then no place to resume at. */
     private static final Duration IDLE = Streams.RETENTION.dividedBy(2);
 
+    /** A mirror of this age searches each shard through so many empty pages. */
+    private static final Duration OUTAGE = Duration.ofSeconds(10);
+
+    private static final int EMPTY_PAGES = 10;
+
     private final ItemStore source;
     private final MirrorRecord record;
     private final MirrorTable table;
@@ -124,7 +129,7 @@ final class MirrorChanges {
         Instant reached = host.now();
         boolean isBehind = false;
         for (ShardCursor cursor : shards.cursors()) {
-            List<StreamRecord> page = cursor.read(MirrorTable.BATCH);
+            List<StreamRecord> page = read(cursor);
             Instant last =
                     page.isEmpty() ? record.through : page.get(page.size() - 1).time();
             if (!cursor.isEnded() && cursor.isBehind()) {
@@ -149,6 +154,14 @@ final class MirrorChanges {
         }
         record.through = wereAll ? reached : Collections.min(List.of(reached, record.through));
         return isBehind || record.shards.size() > before;
+    }
+
+    /** After an outage, one empty page does not show that a shard has no more records. */
+    private List<StreamRecord> read(ShardCursor cursor) {
+        List<StreamRecord> page = cursor.read(MirrorTable.BATCH);
+        return page.isEmpty() && record.through.plus(OUTAGE).isBefore(host.now())
+                ? cursor.search(MirrorTable.BATCH, EMPTY_PAGES)
+                : page;
     }
 
     private void mark(ShardCursor cursor, List<StreamRecord> page) {
