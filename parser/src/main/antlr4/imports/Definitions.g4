@@ -5,11 +5,11 @@
 parser grammar Definitions;
 
 create
-    : CREATE (createTable | createIndex | createView | createSequence | createType | createDatabase)
+    : CREATE (createTable | createMaterializedView | createIndex | createView | createSequence | createType | createDatabase)
     ;
 
 drop
-    : DROP TABLE ifExists? identifier (COMMA identifier)* ifExists? dependents?
+    : DROP (TABLE | MATERIALIZED VIEW) ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier | (COMMA identifier)+)? dependents?
     | DROP (VIEW | SEQUENCE) ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP (TYPE | DOMAIN) ifExists? identifier (COMMA identifier)* dependents?
@@ -24,7 +24,7 @@ dependents
     ;
 
 alter
-    : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
+    : ALTER (TABLE | MATERIALIZED VIEW) ifExists? ONLY? identifier alteration (COMMA alteration)*
     | ALTER SEQUENCE ifExists? identifier (numbering | RENAME TO identifier)
     | ALTER (INDEX | VIEW) ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
     | ALTER (TYPE | DOMAIN) identifier (RENAME TO identifier | labelChange | domainChange)
@@ -33,7 +33,7 @@ alter
 
 comment
     : COMMENT_WORD ON
-      (TABLE table = identifier | COLUMN table = identifier DOT ofColumn = identifier | CONSTRAINT ofConstraint = identifier ON table = identifier)
+      ((TABLE | MATERIALIZED VIEW) table = identifier | COLUMN table = identifier DOT ofColumn = identifier | CONSTRAINT ofConstraint = identifier ON table = identifier)
       IS (STRING | NULL)
     ;
 
@@ -290,6 +290,14 @@ labelChange
 
 createView
     : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query viewRules? checkOption?
+    ;
+
+createMaterializedView
+    : MATERIALIZED VIEW ifNotExists? identifier columnNames? withOptions? AS query (WITH NO? DATA)?
+    ;
+
+refresh
+    : REFRESH MATERIALIZED VIEW CONCURRENTLY? identifier (WITH NO? DATA)?
     ;
 
 viewRules

@@ -50,7 +50,8 @@ class StoreMetaDataTest {
                 .isEmpty();
         assertThat(values(metaData.getTables("other", null, "%", null), "TABLE_NAME"))
                 .isEmpty();
-        assertThat(values(metaData.getTableTypes(), "TABLE_TYPE")).containsExactly("SYSTEM TABLE", "TABLE", "VIEW");
+        assertThat(values(metaData.getTableTypes(), "TABLE_TYPE"))
+                .containsExactly("MATERIALIZED VIEW", "SYSTEM TABLE", "TABLE", "VIEW");
         assertThat(values(metaData.getSchemas(), "TABLE_SCHEM")).containsExactly("public");
         assertThat(values(metaData.getCatalogs(), "TABLE_CAT")).isEmpty();
     }

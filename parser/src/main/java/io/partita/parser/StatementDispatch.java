@@ -103,6 +103,16 @@ final class StatementDispatch {
                 .on(
                         Statement.CreateTableAs.class,
                         (f, table) -> f.formatters.definitions().createTableAs(table))
+                .on(
+                        Statement.OfMaterializedView.class,
+                        (f, of) -> f.sql.add(
+                                StatementFormatter.format(of.ofTable()).replaceFirst("TABLE", "MATERIALIZED VIEW")))
+                .on(
+                        Statement.RefreshView.class,
+                        (f, refresh) -> f.sql.add("REFRESH MATERIALIZED VIEW ")
+                                .addIf(refresh.isConcurrent(), "CONCURRENTLY ")
+                                .name(refresh.view())
+                                .addIf(!refresh.withData(), " WITH NO DATA"))
                 .on(Statement.DropSeveral.class, StatementDispatch::dropSeveral)
                 .on(Statement.Empty.class, (f, empty) -> f.sql.add("/* */"))
                 .on(

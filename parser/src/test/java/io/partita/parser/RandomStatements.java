@@ -494,6 +494,11 @@ final class RandomStatements {
             new Statement.RenameLabel(dice.name(), label, label, NONE),
             new Statement.DropSeveral(
                     dice.list(2, 3, () -> new Statement.DropSequence(true, dice.name(), true, NONE)), NONE),
+            new Statement.OfMaterializedView(
+                    new Statement.DropTable(
+                            dice.chance(50), dice.list(1, 2, dice::name), Statement.Dependents.CASCADE, NONE),
+                    NONE),
+            new Statement.RefreshView(dice.chance(50), dice.name(), true, NONE),
             alterDomain(dice.name()),
             new Statement.RenameType(dice.name(), dice.name(), NONE),
             new Statement.DropType(dice.chance(50), dice.list(1, 2, dice::name), dice.chance(50), NONE),

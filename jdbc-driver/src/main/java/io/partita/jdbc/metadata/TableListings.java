@@ -26,7 +26,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class TableListings {
     private static final String SYSTEM_TABLE = "SYSTEM TABLE";
     private static final String TABLE = "TABLE";
     private static final String VIEW = "VIEW";
+    private static final String MATERIALIZED_VIEW = "MATERIALIZED VIEW";
 
     private final SqlCatalog catalog;
     private final DescribedTypes columnTypes;
@@ -59,7 +62,11 @@ public final class TableListings {
     public static Listing tableTypes() {
         return Listing.of(
                 ListingColumns.TABLE_TYPES,
-                List.<@Nullable Object[]>of(new Object[] {SYSTEM_TABLE}, new Object[] {TABLE}, new Object[] {VIEW}));
+                List.<@Nullable Object[]>of(
+                        new Object[] {MATERIALIZED_VIEW},
+                        new Object[] {SYSTEM_TABLE},
+                        new Object[] {TABLE},
+                        new Object[] {VIEW}));
     }
 
     /**
@@ -68,28 +75,40 @@ public final class TableListings {
      * @param types null for all
      */
     public Listing tables(@Nullable String namePattern, @Nullable String @Nullable [] types) {
-        List<String> wanted = types == null ? List.of(SYSTEM_TABLE, TABLE, VIEW) : Arrays.asList(types);
+        List<String> wanted =
+                types == null ? List.of(MATERIALIZED_VIEW, SYSTEM_TABLE, TABLE, VIEW) : Arrays.asList(types);
         SearchPattern names = new SearchPattern(namePattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
-        List<String> tables = wanted.contains(SYSTEM_TABLE) || wanted.contains(TABLE) ? tables(names) : List.of();
+        List<String> tables = Stream.of(MATERIALIZED_VIEW, SYSTEM_TABLE, TABLE).anyMatch(wanted::contains)
+                ? tables(names)
+                : List.of();
         // Other endpoints bill and throttle the requests for a comment, so there only a table that is named has one.
         boolean hasRemarks = (tables.size() == 1 && tables.get(0).equals(names.asName())) || catalog.isOnPartita();
+        Set<String> materialized = tables.stream()
+                .filter(name -> catalog.isOnEngine()
+                        && described(name).filter(SqlTable::isMaterialized).isPresent())
+                .collect(Collectors.toSet());
+        add(rows, MATERIALIZED_VIEW, wanted, tables.stream().filter(materialized::contains), true);
         add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTable::contains), false);
-        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTable.contains(name)), hasRemarks);
+        add(
+                rows,
+                TABLE,
+                wanted,
+                tables.stream().filter(name -> !SystemTable.contains(name) && !materialized.contains(name)),
+                hasRemarks);
         add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty(), false);
         return Listing.of(ListingColumns.TABLES, rows);
     }
 
-    private @Nullable String comment(String name) {
+    /** Empty also if the user may not describe it. */
+    private Optional<SqlTable> described(String name) {
         try {
-            return find(name)
-                    .map(table -> table.description().definition().comment())
-                    .orElse(null);
+            return find(name);
         } catch (QueryException failure) {
             if (!failure.isDenial()) {
                 throw failure;
             }
-            return null;
+            return Optional.empty();
         }
     }
 
@@ -105,7 +124,11 @@ public final class TableListings {
                 null,
                 StoredNames.shown(name),
                 type,
-                hasRemarks ? comment(name) : null,
+                hasRemarks
+                        ? described(name)
+                                .map(table -> table.definition().comment())
+                                .orElse(null)
+                        : null,
                 null,
                 null,
                 null,

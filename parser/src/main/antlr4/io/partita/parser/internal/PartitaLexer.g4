@@ -106,6 +106,7 @@ tokens {
     MIRROR,
     FORCE,
     REPAIR,
+    REFRESH,
     TEMPORARY_WORD,
     RULES,
     RULE_CHECK,

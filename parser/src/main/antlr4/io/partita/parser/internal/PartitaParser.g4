@@ -24,6 +24,7 @@ statement
     | drop
     | alter
     | comment
+    | refresh
     | checkTable
     | analyze
     | backup
@@ -651,7 +652,7 @@ show
     | SHOW BACKUPS ((FROM | FOR | OF) identifier)?
     | SHOW (CAPACITY | HOT KEYS | PARTITIONS | SCALING | REPLICAS | MIRRORS | STATISTICS) ((FROM | FOR | OF)? identifier)?
     | SHOW ENTITIES (FROM | FOR | OF)? identifier
-    | SHOW CREATE (TABLE | VIEW) identifier
+    | SHOW CREATE (TABLE | MATERIALIZED? VIEW) identifier
     ;
 
 undo

@@ -647,6 +647,13 @@ public sealed interface Statement extends Node {
         }
     }
 
+    /** CREATE, ALTER, DROP or COMMENT with the words MATERIALIZED VIEW, as the statement that has the word TABLE in their place. */
+    record OfMaterializedView(Statement ofTable, Position position) implements Statement {}
+
+    /** {@code REFRESH MATERIALIZED VIEW CONCURRENTLY view WITH NO DATA}. */
+    record RefreshView(boolean isConcurrent, Identifier view, boolean withData, Position position)
+            implements Statement {}
+
     record RenameView(boolean ifExists, Identifier view, Identifier name, Position position) implements Statement {}
 
     /** One DROP of several indexes, views or sequences. */

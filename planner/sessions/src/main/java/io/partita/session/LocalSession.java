@@ -23,7 +23,9 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         execution.forgetBlocks();
-        if (Draft.suitsTruncation(engine, query.lastPlan(), execution)) {
+        if (query.lastPlan() instanceof Plan.Defining defining && defining.needsDraft()) {
+            return inDraft(query, parameters, execution);
+        } else if (Draft.suitsTruncation(engine, query.lastPlan(), execution)) {
             try {
                 return inDraft(query, parameters, execution);
             } catch (QueryException failure) {

@@ -40,14 +40,11 @@ final class UnsupportedStatements {
                     "CREATE TYPE \\S+ (AS RANGE |AS )?\\( .*|ALTER TYPE \\S+ \\S+ ATTRIBUTE .*",
                     "composite, range and base types are not supported; use JSONB or several columns"),
             new Refused(
-                    "(" + OBJECT + "|REFRESH )MATERIALIZED VIEW .*",
-                    "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
-            new Refused(
                     "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? (?!VIEW |TABLE ).*",
                     "only tables and views can be temporary; create an ordinary one, and drop it afterwards"),
             new Refused(
                     OBJECT
-                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*",
+                            + "SCHEMA .*|CREATE (TABLE|TYPE|(MATERIALIZED )?VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER (MATERIALIZED )?\\S+ \\S+ SET SCHEMA .*",
                     "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             new Refused(
                     "ALTER DATABASE .*",

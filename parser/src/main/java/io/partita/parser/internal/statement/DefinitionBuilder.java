@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that define tables, indexes and views. */
@@ -55,6 +56,19 @@ final class DefinitionBuilder {
         Position position = source.position(context);
         if (context.createTable() != null) {
             return createTable(context.createTable(), position);
+        }
+        PartitaParser.CreateMaterializedViewContext materialized = context.createMaterializedView();
+        if (materialized != null) {
+            return new Statement.OfMaterializedView(
+                    new Statement.CreateTableAs(
+                            materialized.ifNotExists() != null,
+                            name(materialized.identifier()),
+                            builders.names().optionalColumns(materialized.columnNames()),
+                            options(materialized.withOptions()),
+                            builders.queries().query(materialized.query()),
+                            materialized.NO() == null,
+                            position),
+                    position);
         }
         PartitaParser.CreateDatabaseContext database = context.createDatabase();
         if (database != null) {
@@ -89,6 +103,24 @@ final class DefinitionBuilder {
                 Optional.ofNullable(view.viewRules()).map(new ViewRuleBuilder(source, builders)::rules),
                 checksWrites(view.checkOption()),
                 position);
+    }
+
+    Statement refresh(PartitaParser.RefreshContext context) {
+        if (context.CONCURRENTLY() != null && context.NO() != null) {
+            throw source.failure(
+                    context.NO().getSymbol(),
+                    "CONCURRENTLY and WITH NO DATA exclude each other; leave out CONCURRENTLY");
+        }
+        return new Statement.RefreshView(
+                context.CONCURRENTLY() != null,
+                name(context.identifier()),
+                context.NO() == null,
+                source.position(context));
+    }
+
+    /** @param materialized that word of the statement, or null */
+    private static Statement asWritten(@Nullable TerminalNode materialized, Statement ofTable) {
+        return materialized == null ? ofTable : new Statement.OfMaterializedView(ofTable, ofTable.position());
     }
 
     private Identifier name(PartitaParser.IdentifierContext context) {
@@ -213,9 +245,14 @@ final class DefinitionBuilder {
     Statement drop(PartitaParser.DropContext context) {
         boolean ifExists = !context.ifExists().isEmpty();
         Position position = source.position(context);
-        if (context.TABLE() != null) {
-            return new DropTable(
-                    ifExists, builders.names().names(context.identifier()), dependents(context.dependents()), position);
+        if (context.TABLE() != null || context.MATERIALIZED() != null) {
+            return asWritten(
+                    context.MATERIALIZED(),
+                    new DropTable(
+                            ifExists,
+                            builders.names().names(context.identifier()),
+                            dependents(context.dependents()),
+                            position));
         } else if (context.DATABASE() != null) {
             if (context.force != null && !source.text(context.force).equalsIgnoreCase("FORCE")) {
                 throw source.failure(context.force, "the only option of DROP DATABASE is FORCE");
@@ -265,13 +302,14 @@ final class DefinitionBuilder {
         boolean ifExists = context.ifExists() != null;
         Identifier name = name(context.identifier(0));
         Position position = source.position(context);
+        boolean isOfView = context.VIEW() != null && context.MATERIALIZED() == null;
         if (context.TYPE() != null || context.DOMAIN() != null) {
             return new UserTypeBuilder(source, builders).alter(context, position);
-        } else if (context.VIEW() != null && context.SET() != null) {
+        } else if (isOfView && context.SET() != null) {
             throw source.unsupported(
                     context.option(0).start,
                     "a view has no options; it runs with the rights of its reader, and CREATE OR REPLACE VIEW sets WITH CHECK OPTION");
-        } else if (context.VIEW() != null) {
+        } else if (isOfView) {
             return new Statement.RenameView(ifExists, name, name(context.identifier(1)), position);
         } else if (context.SEQUENCE() != null && context.RENAME() != null) {
             return new Statement.RenameSequence(ifExists, name, name(context.identifier(1)), position);
@@ -288,17 +326,19 @@ final class DefinitionBuilder {
             alterations.add(new Alteration.RenameTo(name(context.identifier(1)), position));
         }
         context.alteration().forEach(clause -> alterations.addAll(AlterationBuilder.of(source, builders, clause)));
-        return new AlterTable(ifExists, name, alterations, position);
+        return asWritten(context.MATERIALIZED(), new AlterTable(ifExists, name, alterations, position));
     }
 
     Statement comment(PartitaParser.CommentContext context) {
-        return new Statement.Comment(
-                name(context.table),
-                Optional.ofNullable(context.ofColumn).map(this::name),
-                Optional.ofNullable(context.ofConstraint).map(this::name),
-                Optional.ofNullable(context.STRING())
-                        .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
-                source.position(context));
+        return asWritten(
+                context.MATERIALIZED(),
+                new Statement.Comment(
+                        name(context.table),
+                        Optional.ofNullable(context.ofColumn).map(this::name),
+                        Optional.ofNullable(context.ofConstraint).map(this::name),
+                        Optional.ofNullable(context.STRING())
+                                .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
+                        source.position(context)));
     }
 
     private boolean checksWrites(PartitaParser.@Nullable CheckOptionContext option) {

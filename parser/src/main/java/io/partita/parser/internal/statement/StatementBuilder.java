@@ -69,6 +69,7 @@ final class StatementBuilder {
             }
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
+            case PartitaParser.RULE_refresh -> builders.definitions().refresh((PartitaParser.RefreshContext) statement);
             case PartitaParser.RULE_undo -> {
                 PartitaParser.UndoContext undo = (PartitaParser.UndoContext) statement;
                 yield new Statement.UndoJob(builders.queries().hints(undo.hints()), name(undo.identifier()), position);

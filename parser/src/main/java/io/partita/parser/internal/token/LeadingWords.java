@@ -1,13 +1,22 @@
 package io.partita.parser.internal.token;
 
 import io.partita.parser.internal.PartitaLexer;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Finds the words that are keywords only at the beginning of a statement. */
 public final class LeadingWords {
+    /** The words that the kind of an object follows. REFRESH is still a name there. */
+    private static final Set<Integer> BEFORE_KIND = Set.of(
+            PartitaLexer.CREATE, PartitaLexer.ALTER, PartitaLexer.DROP, PartitaLexer.ON, PartitaLexer.IDENTIFIER);
+
     private LeadingWords() {}
 
     public static void resolve(TokenList tokens) {
+        int kind = tokens.type(0) == PartitaLexer.COMMENT_WORD || tokens.type(0) == PartitaLexer.SHOW ? 2 : 1;
+        if (BEFORE_KIND.contains(tokens.type(kind - 1)) && tokens.type(kind + 1) == PartitaLexer.VIEW) {
+            retype(tokens, kind, "MATERIALIZED", PartitaLexer.MATERIALIZED);
+        }
         switch (tokens.type(0)) {
             case PartitaLexer.SHOW -> {
                 retype(tokens, 1, "JOBS", PartitaLexer.JOBS);
@@ -42,6 +51,7 @@ public final class LeadingWords {
                 retype(tokens, tokens.type(1) == PartitaLexer.ANALYZE ? 2 : 1, "REPAIR", PartitaLexer.REPAIR);
             case PartitaLexer.IDENTIFIER -> {
                 retype(tokens, 0, "REPAIR", PartitaLexer.REPAIR);
+                retype(tokens, 0, "REFRESH", PartitaLexer.REFRESH);
                 int afterHints = IntStream.range(1, tokens.size())
                                 .filter(at -> tokens.type(at) == PartitaLexer.HINT_CLOSE)
                                 .findFirst()

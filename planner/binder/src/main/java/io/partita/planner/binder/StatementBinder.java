@@ -13,6 +13,7 @@ import io.partita.planner.binder.context.BindingRefusals;
 import io.partita.planner.binder.context.SideEffect;
 import io.partita.planner.binder.definition.BackupBinder;
 import io.partita.planner.binder.definition.DefinitionBinder;
+import io.partita.planner.binder.definition.MaterializedViewBinder;
 import io.partita.planner.binder.expression.ExpressionBinder;
 import io.partita.planner.binder.query.CatalogResults;
 import io.partita.planner.binder.query.LockingQueryBinder;
@@ -53,9 +54,31 @@ public final class StatementBinder {
      * @throws io.partita.planner.values.error.QueryException for every mistake, with its position
      */
     public BoundStatement bind(Statement statement) {
+        BoundStatement bound;
+        MaterializedViewBinder materialized = new MaterializedViewBinder(binding);
+        if (statement instanceof Statement.OfMaterializedView of) {
+            bound = materialized.bind(of.ofTable(), new ViewDefinitionBinder(binding)::create);
+        } else if (statement instanceof Statement.RefreshView refresh) {
+            bound = materialized.refresh(refresh);
+        } else {
+            bound = statement instanceof Statement.CreateTableAs copy
+                    ? new DefinitionBinder(binding).bindCopy(copy)
+                    : explainable(statement);
+        }
+        if (!(bound instanceof Planned) && readsRows(statement)) {
+            materialized.requirePopulated(statement.position());
+        }
+        return bound;
+    }
+
+    /** Whether a statement that has a query also runs it. */
+    private static boolean readsRows(Statement statement) {
+        if (statement instanceof Statement.OfMaterializedView of) {
+            return readsRows(of.ofTable());
+        }
         return statement instanceof Statement.CreateTableAs copy
-                ? new DefinitionBinder(binding).bindCopy(copy)
-                : explainable(statement);
+                ? copy.withData()
+                : (!(statement instanceof Statement.Explain explain) || explain.analyze());
     }
 
     private BoundStatement explainable(Statement statement) {

@@ -219,7 +219,7 @@ public final class ViewDefinitionBinder {
 
     /** The plan of ALTER VIEW … RENAME TO. */
     Plan rename(Statement.RenameView rename) {
-        Map<String, View> views = binding.catalog().views();
+        Map<String, View> views = binding.catalog().allViews();
         Named named = names().target(rename.view(), rename.ifExists());
         Position position = rename.view().position();
         if (named == null && rename.ifExists()) {
@@ -232,9 +232,7 @@ public final class ViewDefinitionBinder {
                             "there is no view \"" + rename.view().text() + "\"",
                             position)
                     : new QueryException(
-                            QueryErrorCode.WRONG_OBJECT,
-                            "\"" + named.name() + "\" is a table; rename it by ALTER TABLE",
-                            position);
+                            QueryErrorCode.WRONG_OBJECT, ((SqlTable) named).wrongKind("rename it by ALTER"), position);
         }
         if (names().colliding(rename.name()) instanceof View taken) {
             throw new QueryException(
@@ -249,7 +247,7 @@ public final class ViewDefinitionBinder {
         if (!readers.isEmpty()) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
-                    "the view \"" + readers.get(0).name() + "\" reads \"" + view.name()
+                    readers.get(0).words() + " reads \"" + view.name()
                             + "\"; drop it first, and create it again with the new name",
                     position);
         }
@@ -289,11 +287,8 @@ public final class ViewDefinitionBinder {
     private @Nullable View target(DropView drop) {
         Identifier name = drop.view();
         Named named = names().target(name, drop.ifExists());
-        if (named instanceof SqlTable) {
-            throw new QueryException(
-                    QueryErrorCode.WRONG_OBJECT,
-                    "\"" + named.name() + "\" is a table; drop it by DROP TABLE",
-                    name.position());
+        if (named instanceof SqlTable table) {
+            throw new QueryException(QueryErrorCode.WRONG_OBJECT, table.wrongKind("drop it by DROP"), name.position());
         } else if (named == null && !drop.ifExists()) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name.text() + "\"", name.position());

@@ -29,8 +29,14 @@ public final class ViewUses {
 
     /** All that a view uses, also through other views. One that cannot be read still counts as a user of its former tables. */
     public static Set<SchemaObject> of(View view, SqlCatalog catalog) {
+        Set<SchemaObject> used = new HashSet<>(Set.of(SchemaObject.view(view.name())));
+        add(view, catalog, used);
+        used.remove(SchemaObject.view(view.name()));
+        return used;
+    }
+
+    private static void add(View view, SqlCatalog catalog, Set<SchemaObject> used) {
         Binding binding = ViewDefinitionBinder.outsideStatements(catalog);
-        Set<SchemaObject> used = new HashSet<>();
         try {
             new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
         } catch (QueryException unreadable) {
@@ -39,8 +45,14 @@ public final class ViewUses {
         }
         binding.definitions().objects().forEach(used::add);
         binding.definitions().views().stream().flatMap(ViewUses::sequences).forEach(used::add);
-        used.remove(SchemaObject.view(view.name()));
-        return used;
+        for (View query : binding.definitions()
+                .materialized()
+                .flatMap(table -> catalog.queryOf(table).stream())
+                .toList()) {
+            if (used.add(SchemaObject.view(query.name()))) {
+                add(query, catalog, used);
+            }
+        }
     }
 
     /** The binder takes the name of a sequence for a value, so the text has to show it. Only a token begins a call, and no word within a string. */

@@ -1,5 +1,6 @@
 package io.partita.planner.catalog;
 
+import com.google.common.collect.Maps;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.ItemStore;
@@ -139,7 +140,7 @@ final class CatalogCache {
         if (!(failure.getCause() instanceof StoreException)) {
             throw failure;
         }
-        Map<String, Named> former = new HashMap<>(views.expired());
+        Map<String, Named> former = new HashMap<>(Maps.filterValues(views.expired(), view -> !view.isMaterialized()));
         former.putAll(expired);
         Named found = former.get(NameMatch.of(name, former.keySet()).found());
         if (found == null) {

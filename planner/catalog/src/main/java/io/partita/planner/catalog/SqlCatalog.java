@@ -1,5 +1,6 @@
 package io.partita.planner.catalog;
 
+import com.google.common.collect.Maps;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
@@ -558,7 +559,35 @@ public final class SqlCatalog {
         return views;
     }
 
+    /** The same with the queries of the materialized views. */
+    public Map<String, View> allViews() {
+        Map<String, View> views =
+                new TreeMap<>(Maps.filterValues(readViews(), view -> !view.isMaterialized() || hasRows(view)));
+        views.putAll(temporary);
+        return views;
+    }
+
+    /** The query of a materialized view outlasts its table if another client has deleted that. */
+    private boolean hasRows(View view) {
+        String table = StoredNames.of(view.name());
+        return Permitted.answer(() -> hasTable(table) && table(table).isMaterialized())
+                .findAny()
+                .orElse(true);
+    }
+
+    /** The query of a materialized view; empty for any other table, and if this user may not see it. */
+    public Optional<View> queryOf(SqlTable table) {
+        return table.isMaterialized()
+                ? Optional.ofNullable(readViews().get(StoredNames.shown(table.name())))
+                        .filter(View::isMaterialized)
+                : Optional.empty();
+    }
+
     private Map<String, View> storedViews() {
+        return Maps.filterValues(readViews(), view -> !view.isMaterialized());
+    }
+
+    private Map<String, View> readViews() {
         try {
             return cache.views().read();
         } catch (StoreException failure) {

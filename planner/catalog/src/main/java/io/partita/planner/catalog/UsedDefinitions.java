@@ -68,6 +68,10 @@ public final class UsedDefinitions {
                 .flatMap(Function.identity());
     }
 
+    public Stream<SqlTable> materialized() {
+        return tables.values().stream().filter(SqlTable::isMaterialized);
+    }
+
     public Collection<View> views() {
         return List.copyOf(views.values());
     }
@@ -126,8 +130,9 @@ public final class UsedDefinitions {
                                 .equals(table.definition().columns())))
                 .or(() -> find(
                         views,
-                        view -> !(RelationLookup.find(exactly(view.name()), catalog) instanceof View now
-                                && now.statement().equals(view.statement()))))
+                        view -> !view.isMaterialized()
+                                && !(RelationLookup.find(exactly(view.name()), catalog) instanceof View now
+                                        && now.statement().equals(view.statement()))))
                 .or(() -> find(types, type -> !type.equals(catalog.types().find(exactly(type.name())))));
     }
 
@@ -146,7 +151,7 @@ public final class UsedDefinitions {
     }
 
     private static boolean keepsRows(SqlTable planned, @Nullable SqlTable now) {
-        if (now == null || now.isFilling()) {
+        if (now == null || now.isFilling() || (now.isUnpopulated() && !planned.isUnpopulated())) {
             return false;
         }
         PendingChange change = now.rules().change();

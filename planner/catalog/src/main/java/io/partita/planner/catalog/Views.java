@@ -35,7 +35,7 @@ final class Views {
     View known(String name) {
         Map<String, View> views = known;
         View view = views == null ? null : views.get(name);
-        return view == null || view.successor() != null ? null : view;
+        return view == null || view.successor() != null || view.isMaterialized() ? null : view;
     }
 
     /** All views by name, read anew. */

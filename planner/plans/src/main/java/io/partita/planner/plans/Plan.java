@@ -183,6 +183,18 @@ public sealed interface Plan {
                     : Stream.of(this);
         }
 
+        /** Whether it fills a table with the rows of a query. */
+        default boolean fills() {
+            return steps().anyMatch(step -> (step instanceof CreatingTable creating && creating.filling() != null)
+                    || (step instanceof RefreshingView refreshing && refreshing.filling() != null));
+        }
+
+        /** Whether it creates, renames or refreshes a materialized view, which only a draft does at once. */
+        default boolean needsDraft() {
+            return steps().anyMatch(step -> step instanceof RefreshingView
+                    || (step instanceof CreatingView creating && creating.view().isMaterialized()));
+        }
+
         @Override
         default boolean defines() {
             return true;
@@ -327,6 +339,13 @@ public sealed interface Plan {
      * @param ifExists whether a missing view is no error
      */
     record DroppingView(String view, boolean ifExists) implements Defining {}
+
+    /**
+     * REFRESH MATERIALIZED VIEW.
+     *
+     * @param filling null for WITH NO DATA
+     */
+    record RefreshingView(String table, @Nullable Filling filling) implements Defining {}
 
     /** A statement about backups. It is refused or accepted wherever a definition is. */
     sealed interface OfBackups extends Defining {}

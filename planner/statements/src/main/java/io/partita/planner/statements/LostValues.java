@@ -28,6 +28,8 @@ public record LostValues(QueryEngine engine) {
             return ofRows("remove the rows of", Stream.of(drop.table()));
         } else if (step instanceof Plan.TruncatingTable truncation) {
             return ofRows("remove the rows of", truncation.tables().stream());
+        } else if (step instanceof Plan.RefreshingView refreshing) {
+            return ofRows("replace the rows of", Stream.of(refreshing.table()));
         } else if (step instanceof Plan.ChangingTable change && altersValues(change)) {
             return ofRows(
                     "remove or rewrite values of", Stream.of(change.before().name()));

@@ -515,7 +515,7 @@ public final class PreparedQuery {
         return plan instanceof Plan.Writing
                 || (plan instanceof Plan.Staged staged && !staged.onlyReads())
                 || plan instanceof Plan.Bulk
-                || (plan instanceof Plan.CreatingTable creating && creating.filling() != null)
+                || (plan instanceof Plan.Defining defining && defining.fills())
                 || (plan instanceof Plan.Explaining explaining
                         && explaining.analyze()
                         && writesRows(explaining.plan()));

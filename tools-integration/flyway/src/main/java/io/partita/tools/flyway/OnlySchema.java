@@ -39,6 +39,7 @@ final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
     protected boolean doEmpty() throws SQLException {
         return names("TABLE").isEmpty()
                 && names("VIEW").isEmpty()
+                && names("MATERIALIZED VIEW").isEmpty()
                 && sequences().isEmpty();
     }
 
@@ -58,6 +59,7 @@ final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
             throw new FlywayException(
                     "clean would drop the tables of all applications in the account and region; give the URL a tablePrefix, or allowDropAll=true");
         }
+        drop("MATERIALIZED VIEW", names("MATERIALIZED VIEW"));
         drop("VIEW", names("VIEW"));
         drop("TABLE", names("TABLE"));
         drop("SEQUENCE", sequences());
@@ -65,8 +67,8 @@ final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
 
     private void drop(String kind, List<String> names) throws SQLException {
         for (String each : names) {
-            jdbcTemplate.execute(
-                    "DROP " + kind + " IF EXISTS " + database.quote(each) + (kind.equals("TABLE") ? " CASCADE" : ""));
+            jdbcTemplate.execute("DROP " + kind + " IF EXISTS " + database.quote(each)
+                    + (kind.equals("SEQUENCE") ? "" : " CASCADE"));
         }
     }
 

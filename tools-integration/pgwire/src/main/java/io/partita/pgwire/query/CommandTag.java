@@ -45,8 +45,10 @@ record CommandTag(String words, boolean hasCount) {
 
     private static String uncounted(String verb, ScriptReader words) {
         return switch (verb) {
-            case "CREATE", "ALTER", "DROP", "START", "DISCARD" ->
-                verb + " " + first(words, word -> !BEFORE_OBJECT.contains(word));
+            case "CREATE", "ALTER", "DROP", "REFRESH", "START", "DISCARD" ->
+                verb + " "
+                        + first(words, word -> !BEFORE_OBJECT.contains(word))
+                                .replace("MATERIALIZED", "MATERIALIZED VIEW");
             case "TRUNCATE", "LOCK" -> verb + " TABLE";
             case "DECLARE" -> "DECLARE CURSOR";
             case "CLOSE" -> words.nextWord().equals("ALL") ? "CLOSE CURSOR ALL" : "CLOSE CURSOR";

@@ -32,7 +32,9 @@ public final class CatalogNames {
 
     /** All views; none if the database does not say. */
     public List<String> views() {
-        return read(metadata -> metadata.getTables(null, null, "%", new String[] {"VIEW"}), "TABLE_NAME");
+        return read(
+                metadata -> metadata.getTables(null, null, "%", new String[] {"VIEW", "MATERIALIZED VIEW"}),
+                "TABLE_NAME");
     }
 
     /** Whether a name, as a statement has it, is that of a view. */

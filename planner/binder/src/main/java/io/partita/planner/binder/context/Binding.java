@@ -142,8 +142,9 @@ public record Binding(
     /** The same by a stored name, which no temporary table hides. */
     public SqlTable table(String name, Position position) {
         catalog.endAbandonedChange(catalog.table(name), options);
-        SqlTable table = checked(
-                catalog.settled(catalog.table(name), TableIntent.WRITE, options).writable(position));
+        SqlTable table = checked(catalog.settled(catalog.table(name), TableIntent.WRITE, options)
+                .writable(position)
+                .ordinary(position));
         requireDeclarations(table, position);
         return table;
     }

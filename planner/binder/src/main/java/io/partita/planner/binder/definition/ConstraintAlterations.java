@@ -279,7 +279,8 @@ final class ConstraintAlterations {
                         DefinitionBinder.current(
                                         sketch.binding,
                                         DefinedNames.of(sketch.binding).table(rule.table()))
-                                .writable(rule.table().position()));
+                                .writable(rule.table().position())
+                                .ordinary(rule.table().position()));
         if (StoredNames.isTemporary(parent.name) != StoredNames.isTemporary(sketch.name)) {
             throw Refusal.invalid(
                     "a foreign key cannot join a temporary table and a permanent one",

@@ -29,6 +29,7 @@ import io.partita.planner.values.type.ValueForm;
 import io.partita.planner.values.type.VectorValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +51,11 @@ final class CopyDeclaration {
     }
 
     BoundStatement bind() {
-        BoundStatement.Related query = new RelationBinder(binding).statement(statement.query());
+        return bind(new RelationBinder(binding).statement(statement.query()), Map.of());
+    }
+
+    /** @param tags those of a materialized view, which never has a key; or none */
+    BoundStatement.Inserting bind(BoundStatement.Related query, Map<String, String> tags) {
         List<ColumnDescription> columns = query.query().columns();
         if (statement.columns().size() > columns.size()) {
             throw Refusal.invalid(
@@ -62,7 +67,7 @@ final class CopyDeclaration {
                         ? statement.columns().get(place)
                         : new Identifier(columns.get(place).label(), true, position))
                 .toList();
-        SqlTable source = source();
+        SqlTable source = tags.isEmpty() ? source() : null;
         boolean isOfDocuments = source != null && !source.isSqlTable();
         List<Integer> key =
                 isOfDocuments && !binding.has(Meaning.COPIES_WITHOUT_KEYS) ? key(source, columns) : List.of();
@@ -97,13 +102,16 @@ final class CopyDeclaration {
                 List.of(),
                 List.of(),
                 List.of(),
-                isOfDocuments && key.isEmpty() && query.query().star() != null
+                (isOfDocuments || !tags.isEmpty())
+                                && key.isEmpty()
+                                && query.query().star() != null
                         ? open(statement.options(), position)
                         : statement.options(),
                 position);
         return new BoundStatement.Inserting(
                 query,
                 rows -> new TableDeclaration(create, binding)
+                        .marked(tags)
                         .bind(
                                 statement.withData()
                                         ? new Plan.Filling(

@@ -227,8 +227,8 @@ public final class DefinitionBinder {
 
     private String viewName(Identifier name) {
         Named named = catalog.named(name);
-        if (named instanceof View) {
-            return named.name();
+        if (named instanceof View || ((SqlTable) named).isMaterialized()) {
+            return StoredNames.shown(named.name());
         }
         throw new QueryException(
                 QueryErrorCode.WRONG_OBJECT,
@@ -237,7 +237,7 @@ public final class DefinitionBinder {
     }
 
     /** Whether CREATE TABLE goes on to the store, which refuses a name in the same case. */
-    private boolean isFree(Identifier name, boolean ifNotExists) {
+    boolean isFree(Identifier name, boolean ifNotExists) {
         String other = collidingTable(name);
         if (other != null && !ifNotExists) {
             throw DefinedNames.taken(name, "table", other);
@@ -293,6 +293,8 @@ public final class DefinitionBinder {
         targets.forEach((name, target) -> {
             if (target instanceof View view) {
                 throw view.isNoTable(name.position());
+            } else if (target instanceof SqlTable table) {
+                table.ordinary(name.position());
             }
             List<PendingChange.Follower> followers = new ArrayList<>();
             for (Referrers.Found found : target instanceof SqlTable table
@@ -336,7 +338,8 @@ public final class DefinitionBinder {
         if (!met.add(table.name())) {
             return;
         }
-        for (Referrers.Found found : Referrers.of(catalog.fresh(table).writable(truncate.position()), binding)) {
+        for (Referrers.Found found : Referrers.of(
+                catalog.fresh(table).writable(truncate.position()).ordinary(truncate.position()), binding)) {
             if (found.key().isEnforced()
                     && !truncate.cascades()
                     && !listed.contains(found.child().name())) {
@@ -377,6 +380,9 @@ public final class DefinitionBinder {
         }
         if (table.isSqlTable()) {
             newNames.forEach(new SharedNames(binding, table.name())::requireFreeBeside);
+        }
+        if (table.isMaterialized()) {
+            return new MaterializedViewBinder(binding).alter(table, alter);
         }
         for (Alteration alteration : alter.alterations()) {
             if (alteration instanceof Alteration.DetachMirror detach) {

@@ -1,6 +1,8 @@
 package io.partita.planner.binder.definition;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.catalog.dependency.Dependencies;
 import io.partita.planner.catalog.dependency.TableSequences;
@@ -36,13 +38,21 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
         if (!cascades && !readers.isEmpty()) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
-                    "the view \"" + readers.get(readers.size() - 1).name() + "\" uses " + object.words()
+                    readers.get(readers.size() - 1).words() + " uses " + object.words()
                             + "; drop that view first, or add CASCADE",
                     position);
         }
         return readers.stream()
-                .<Plan.Defining>map(view -> new Plan.DroppingView(view.name(), true))
+                .<Plan.Defining>map(view ->
+                        view.isMaterialized() ? ofMaterialized(view.name()) : new Plan.DroppingView(view.name(), true))
                 .toList();
+    }
+
+    /** The table goes first, because only that step can be refused, and a query without its table does not count. */
+    static Plan.Defining ofMaterialized(String view) {
+        return new Plan.InOrder(List.of(
+                new Plan.DroppingTable(StoredNames.of(view), true, Statement.Dependents.IGNORE, List.of()),
+                new Plan.DroppingView(view, true)));
     }
 
     /** The steps before some tables are dropped together with their sequences. */

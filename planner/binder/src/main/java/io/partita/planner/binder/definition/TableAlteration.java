@@ -331,6 +331,9 @@ final class TableAlteration {
         if (sketch.isSqlTable()) {
             constraints.nameKey(keyName);
         }
+        sketch.options.compute(
+                TableTraits.MATERIALIZED_TAG,
+                (tag, old) -> sketch.before.isMaterialized() ? StoredNames.shown(sketch.name) : null);
         // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.
         if (!table.columns().isEmpty() || table.tags().containsKey(NameCase.TAG)) {
             sketch.options.put(NameCase.TAG, NameCase.of(name).text());

@@ -86,6 +86,12 @@ final class TableDeclaration {
         likes.forEach(like -> like.key().ifPresent(clauses::add));
     }
 
+    /** Adds options that no statement can give. */
+    TableDeclaration marked(Map<String, String> tags) {
+        sketch.options.putAll(tags);
+        return this;
+    }
+
     Plan.Defining bind(Plan.@Nullable Filling filling) {
         options();
         declareColumns();

@@ -160,7 +160,7 @@ public final class LockingQueryBinder {
                 || query.with().stream().anyMatch(common -> isSame(common.name(), reference.table()))) {
             throw notATable("a common table", reference.position());
         } else if (binding.catalog().named(reference.table()) instanceof SqlTable table) {
-            return table;
+            return table.ordinary(reference.position());
         }
         throw notATable("a view", reference.position());
     }

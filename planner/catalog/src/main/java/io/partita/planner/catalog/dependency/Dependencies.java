@@ -109,7 +109,7 @@ public final class Dependencies {
 
     /** The stored views that use an object, also through others. Each stands before the views that it reads. */
     public List<View> readers(SchemaObject object) {
-        return readers(object, catalog.stored().views().values());
+        return readers(object, catalog.stored().allViews().values());
     }
 
     /** The same among some views. */

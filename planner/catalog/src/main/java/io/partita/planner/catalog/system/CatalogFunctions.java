@@ -102,8 +102,9 @@ final class CatalogFunctions {
                                 .map(constraint -> constraint.definition(call.flag(1)))),
                 of(
                         "PG_GET_VIEWDEF(view ANY [, pretty ANY]) STRING",
-                        call -> call.relation(PgRelation.OfView.class)
-                                .map(found -> " " + found.view().writtenQuery() + ";")),
+                        call -> call.relation(PgRelation.class)
+                                .flatMap(call.objects()::queryOf)
+                                .map(query -> " " + query + ";")),
                 of(
                         "OIDVECTORTYPES(types LIST) STRING",
                         call -> names(call, CatalogForm.REGTYPE).collect(Collectors.joining(", "))),

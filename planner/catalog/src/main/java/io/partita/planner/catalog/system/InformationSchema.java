@@ -124,7 +124,9 @@ final class InformationSchema {
     }
 
     static List<PgRelation> relations(SchemaObjects objects, @Nullable AttributeValue only) {
-        return objects.tablesAndViews(only, new Oids("relation"));
+        return objects.tablesAndViews(only, new Oids("relation")).stream()
+                .filter(relation -> !objects.isOfPostgresql() || !relation.isMaterialized())
+                .toList();
     }
 
     /** The dialect {@code sql} lists the names without a request for each table, and so also those that the user may not describe. */

@@ -22,6 +22,10 @@ interface PgRelation {
     /** Its columns without the sampled attributes. */
     List<Column> columns();
 
+    default boolean isMaterialized() {
+        return this instanceof PgTable own && own.table().isMaterialized();
+    }
+
     default PgNamespace namespace() {
         return PgNamespace.PUBLIC;
     }

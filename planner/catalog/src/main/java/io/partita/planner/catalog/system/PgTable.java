@@ -26,7 +26,7 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
 
     @Override
     public String kind() {
-        return "r";
+        return table.isMaterialized() ? "m" : "r";
     }
 
     @Override

@@ -76,7 +76,7 @@ final class RelationViews {
                                             .size()))
                     .with("relhasindex", relation -> relation instanceof PgTable table && table.hasIndex())
                     .with("relhastriggers", relation -> relation instanceof PgTable table && table.hasTriggers())
-                    .with("relhasrules", relation -> relation instanceof PgRelation.OfView)
+                    .with("relhasrules", relation -> relation instanceof PgRelation.OfView || relation.isMaterialized())
                     .with("relpersistence", relation -> relation.namespace() == PgNamespace.PG_TEMP_1 ? "t" : "p")
                     .with("relreplident", relation -> relation instanceof PgTable ? "d" : "n")
                     .typed(SqlType.BIGINT, "reltuples relpages")
@@ -85,7 +85,10 @@ final class RelationViews {
                             relation -> relation instanceof PgRelation.OfView
                                     ? 0
                                     : relation.columns().size())
-                    .with("relispopulated", relation -> true),
+                    .with(
+                            "relispopulated",
+                            relation -> !(relation instanceof PgTable own
+                                    && own.table().isUnpopulated())),
             CatalogView.keyed("pg_attribute", "attrelid", RelationViews::attributes)
                     .with("attrelid", row -> row.attribute().relation().oid())
                     .with("attname", row -> row.column().name())
@@ -149,7 +152,16 @@ final class RelationViews {
                     .with("refobjid", Dependency::needed)
                     .with("refobjsubid", Dependency::column)
                     .with("deptype", Dependency::kind),
-            CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
+            CatalogView.of("pg_matviews", objects -> objects.all(PgTable.class).filter(PgTable::isMaterialized))
+                    .with("schemaname", table -> table.namespace().text())
+                    .with("matviewname", PgTable::name)
+                    .with("matviewowner", (objects, table) -> objects.user())
+                    .with(
+                            "definition",
+                            (objects, table) -> objects.queryOf(table).orElse(null))
+                    .with("hasindexes", PgTable::hasIndex)
+                    .with("ispopulated", table -> !table.table().isUnpopulated()),
+            CatalogView.of("pg_tables", objects -> objects.all(PgTable.class).filter(table -> !table.isMaterialized()))
                     .with("schemaname", table -> table.namespace().text())
                     .with("tablename", PgTable::name)
                     .with("tableowner", (objects, table) -> objects.user())

@@ -170,6 +170,14 @@ final class SchemaObjects {
         return catalog.views().values().stream().filter(view -> isWanted(view.name(), only));
     }
 
+    /** The query of a view or a materialized view. Its text reveals its tables, so the user has to see those. */
+    Optional<String> queryOf(PgRelation relation) {
+        Optional<View> view = relation instanceof PgTable own
+                ? catalog.queryOf(own.table()).filter(catalog::shows)
+                : Optional.ofNullable(relation instanceof PgRelation.OfView own ? own.view() : null);
+        return view.map(View::writtenQuery);
+    }
+
     private static boolean isWanted(String name, @Nullable AttributeValue only) {
         return !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(StoredNames.shown(name))));
     }

@@ -158,7 +158,7 @@ public final class DefinitionText {
         return String.join(";\n", statements());
     }
 
-    /** CREATE TABLE, and then the statements for what it cannot declare. */
+    /** CREATE TABLE, and then the statements for what it cannot declare. Those of a materialized view follow the statement of its query. */
     public List<String> statements() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         rules.constraints().stream()
@@ -167,6 +167,7 @@ public final class DefinitionText {
                 .map(this::constraint)
                 .forEach(parts::add);
         List<String> following = new ArrayList<>();
+        boolean isMaterialized = TableTraits.isMaterialized(table);
         for (IndexDefinition index : TableKeys.declaredIndexes(table)) {
             TableConstraint.Unique unique =
                     TableKeys.uniqueOf(index, rules.constraints()).orElse(null);
@@ -182,7 +183,7 @@ public final class DefinitionText {
                                 && index.isGlobal()
                                 && rules.declarations().notes().orders().containsKey(index.name()))
                         || table.index(index.name() + TableKeys.SIBLING).isPresent();
-                if (TableKeys.condition(index.key(), rules.packed()) != null) {
+                if (isMaterialized || TableKeys.condition(index.key(), rules.packed()) != null) {
                     following.add("CREATE INDEX " + spelt(index.name()) + " ON " + spelt(table.name()) + body(index));
                 } else {
                     parts.add(isSql ? "INDEX " + spelt(index.name()) + body(index) : index(index));
@@ -200,7 +201,12 @@ public final class DefinitionText {
                                 == NameCase.SENSITIVE
                         ? quoted(table.name())
                         : spelt(table.name());
-        following.add(0, "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options());
+        if (!isMaterialized) {
+            following.add(
+                    0, "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + with(options()));
+        } else if (!options().isEmpty()) {
+            following.add(0, "ALTER MATERIALIZED VIEW " + name + " SET (" + String.join(", ", options()) + ")");
+        }
         return following;
     }
 
@@ -324,7 +330,7 @@ public final class DefinitionText {
         return parts;
     }
 
-    private String options() {
+    private List<String> options() {
         Map<String, String> options = new TreeMap<>();
         table.tags().forEach((tag, value) -> {
             if (tag.startsWith(OPTION_TAG)) {
@@ -369,12 +375,15 @@ public final class DefinitionText {
         if (recoveryDays > 0) {
             options.put("pitr", Integer.toString(recoveryDays));
         }
-        return with(Stream.concat(
+        if (TableTraits.isMaterialized(table)) {
+            options.keySet().removeAll(TableTraits.OPTIONS_OF_ROWS);
+        }
+        return Stream.concat(
                         options.entrySet().stream()
                                 .map(option -> option.getKey() + " = '"
                                         + option.getValue().replace("'", "''") + "'"),
                         CapacityText.options(table.settings(), Dimension.TABLE).stream())
-                .toList());
+                .toList();
     }
 
     private List<String> options(IndexDefinition index) {

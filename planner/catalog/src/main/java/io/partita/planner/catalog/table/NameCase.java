@@ -25,7 +25,7 @@ public enum NameCase {
         return name.quoted() ? SENSITIVE : INSENSITIVE;
     }
 
-    static NameCase of(TableDefinition table) {
+    public static NameCase of(TableDefinition table) {
         NameCase recorded = parse(table.tags().get(TAG));
         return recorded == UNRECORDED && !TableTraits.declaresKey(table) ? SENSITIVE : recorded;
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
@@ -17,6 +18,8 @@ import io.partita.planner.catalog.constraint.TableConstraint;
 import io.partita.planner.catalog.constraint.TableIntent;
 import io.partita.planner.catalog.constraint.TableRules;
 import io.partita.planner.catalog.entity.Entity;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.form.TimeForm;
@@ -26,6 +29,7 @@ import io.partita.planner.values.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +92,37 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     public SqlTable writable(Position position) {
         kept.requireUsable(position);
         return this;
+    }
+
+    public boolean isMaterialized() {
+        return TableTraits.isMaterialized(definition());
+    }
+
+    /** Whether it is a materialized view that cannot be read before its next refresh. */
+    public boolean isUnpopulated() {
+        return definition().tags().containsKey(TableTraits.UNPOPULATED_TAG) && isMaterialized();
+    }
+
+    /**
+     * This table, for a statement that does not apply to a materialized view.
+     *
+     * @throws QueryException WRONG_OBJECT
+     */
+    public SqlTable ordinary(Position position) {
+        if (isMaterialized()) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "\"" + StoredNames.shown(name())
+                            + "\" is a materialized view, which only has the rows of its query; change its tables and run REFRESH MATERIALIZED VIEW, or drop it by DROP MATERIALIZED VIEW",
+                    position);
+        }
+        return this;
+    }
+
+    /** The message for a statement that needs a view. The cure ends with the verb of the right statement. */
+    public String wrongKind(String cure) {
+        String kind = isMaterialized() ? "materialized view" : "table";
+        return '"' + StoredNames.shown(name()) + "\" is a " + kind + "; " + cure + " " + kind.toUpperCase(Locale.ROOT);
     }
 
     /** This table as a statement writes it through a view that makes its keys. */

@@ -9,10 +9,13 @@ import io.partita.planner.catalog.constraint.RuleText;
 import io.partita.planner.values.row.Hidden;
 import io.partita.planner.values.session.SessionOptions.ScanPolicy;
 import io.partita.planner.values.type.SqlType;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -62,6 +65,15 @@ public final class TableTraits {
 
     public static final String WRITERS_TAG = "partita.writers";
 
+    /** Marks the table of a materialized view with the name of that view. So a copy that is restored under another name is an ordinary table. */
+    public static final String MATERIALIZED_TAG = "partita.materialized";
+
+    /** Marks such a table from WITH NO DATA until the next refresh. */
+    public static final String UNPOPULATED_TAG = "partita.unpopulated";
+
+    /** The options that say which rows a table has. Only its query does that for a materialized view. */
+    public static final Set<String> OPTIONS_OF_ROWS = Set.of(KEY_OPTION, "columns", "constraints", "ttl", "temporary");
+
     public static final String SCAN_TAG = "partita:scan";
 
     private TableTraits() {}
@@ -109,6 +121,19 @@ public final class TableTraits {
     /** Whether SQL refuses attributes that are neither declared nor part of a key. */
     public static boolean isClosed(TableDefinition table) {
         return CLOSED.equals(table.tags().get(COLUMNS_TAG));
+    }
+
+    /** Whether a table holds the rows of a materialized view. */
+    public static boolean isMaterialized(TableDefinition table) {
+        String view = table.tags().get(MATERIALIZED_TAG);
+        return view != null && view.equals(StoredNames.shown(table.name()));
+    }
+
+    /** A schema with another value of a tag, or without that tag. */
+    public static TableSchema with(TableSchema schema, String tag, @Nullable String value) {
+        Map<String, String> options = new HashMap<>(schema.options());
+        options.compute(tag, (same, old) -> value);
+        return new TableSchema(schema.columns(), options, schema.comment(), schema.rules());
     }
 
     public static boolean asksToBeOpen(TableDefinition table) {

@@ -39,6 +39,9 @@ public record View(
     /** Ends the text of a view that refuses to write rows which it would not show. */
     public static final String CHECK_OPTION = " WITH CHECK OPTION";
 
+    /** Ends the text of a view whose rows are in the table of its name. Such a view is not found by its name. */
+    private static final String MATERIALIZED = " /* materialized */";
+
     public View {
         columns = List.copyOf(columns);
         tables = List.copyOf(tables);
@@ -88,8 +91,18 @@ public record View(
         return query.endsWith(CHECK_OPTION);
     }
 
+    public boolean isMaterialized() {
+        return query.endsWith(MATERIALIZED);
+    }
+
+    /** This view as the query of a materialized view with these names. */
+    public View materializedAs(String newName, NameCase newCase, List<String> newColumns) {
+        return new View(newName, newCase, newColumns, withoutOption() + MATERIALIZED, tables, madeAt);
+    }
+
     public String withoutOption() {
-        return checksWrites() ? query.substring(0, query.length() - CHECK_OPTION.length()) : query;
+        String option = checksWrites() ? CHECK_OPTION : isMaterialized() ? MATERIALIZED : "";
+        return query.substring(0, query.length() - option.length());
     }
 
     /** The CREATE VIEW statement, without a semicolon. */
@@ -100,16 +113,18 @@ public record View(
     /** The same for a session in a dialect. */
     public String statement(SessionOptions.Dialect session) {
         int marks = hasDocumentRules() ? RuleText.DOCUMENT_RULES_MARK.length() : 0;
+        String own = isMaterialized() ? withoutOption() : query;
         String text = session == SessionOptions.Dialect.POSTGRESQL && dialect() != session
-                ? query.substring(0, marks) + RuleText.SQL_MARK + query.substring(marks)
-                : query;
+                ? own.substring(0, marks) + RuleText.SQL_MARK + own.substring(marks)
+                : own;
         String names = columns.isEmpty()
                 ? ""
                 : columns.stream()
                         .map(column -> RuleText.ofName(
                                 column, session == SessionOptions.Dialect.POSTGRESQL ? session : dialect()))
                         .collect(Collectors.joining(", ", " (", ")"));
-        return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + text;
+        return (isMaterialized() ? "CREATE MATERIALIZED VIEW " : "CREATE VIEW ") + DefinitionText.name(name, nameCase)
+                + names + " AS " + text;
     }
 
     /** The view as it is first stored. */
@@ -146,6 +161,11 @@ public record View(
 
     public View withSuccessor(@Nullable ViewSuccessor other) {
         return new View(name, nameCase, columns, query, tables, madeAt, fault, other, unconfirmed, encoded);
+    }
+
+    /** How a message names it. */
+    public String words() {
+        return (isMaterialized() ? "the materialized view \"" : "the view \"") + name + '"';
     }
 
     /** Why it cannot stand where only a table can. */

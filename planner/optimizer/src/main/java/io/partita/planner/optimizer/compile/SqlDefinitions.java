@@ -21,6 +21,7 @@ final class SqlDefinitions {
             return !isDocumentTable(create.table(), catalog);
         }
         return statement instanceof Statement.CreateTableAs
+                || statement instanceof Statement.OfMaterializedView
                 || statement instanceof Statement.CreateView
                 || statement instanceof Statement.RenameView
                 || statement instanceof Statement.RenameIndex;

@@ -2,6 +2,7 @@ package io.partita.planner.statements.dump;
 
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.definition.RuleSpellings;
@@ -11,6 +12,7 @@ import io.partita.planner.catalog.constraint.TableIntent;
 import io.partita.planner.catalog.table.DefinitionText;
 import io.partita.planner.catalog.table.RuleSpelling;
 import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.catalog.table.TableTraits;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.row.Hidden;
@@ -45,6 +47,8 @@ public record DumpedSchema(
                         ? catalog.tableNames().stream().filter(name -> !SystemTable.contains(name))
                         : part.tables().keySet().stream().sorted())
                 .map(name -> requireReadable(catalog.settled(catalog.table(name), TableIntent.READ, options), part))
+                .filter(table -> !part.isWhole() || catalog.queryOf(table).isEmpty())
+                .map(table -> asOrdinary(table, catalog))
                 .toList();
         DumpedSequences sequences = new DumpedSequences(
                 part.sequences(tables, catalog),
@@ -77,7 +81,14 @@ public record DumpedSchema(
             dumped.localTimes().ifPresent(warnings::add);
         }
         after.addAll(constraints);
-        after.addAll(part.isWhole() ? DumpedViews.creation(catalog, warnings::add) : List.of());
+        after.addAll(
+                part.isWhole()
+                        ? DumpedViews.creation(
+                                catalog,
+                                table -> new DumpedTable(table, part, catalog, sequences),
+                                hasRows,
+                                warnings::add)
+                        : List.of());
         after.addAll(replicas);
         if (!replicas.isEmpty()) {
             warnings.add(
@@ -109,6 +120,23 @@ public record DumpedSchema(
                         table -> List.of(
                                 table.description().created(),
                                 table.description().schemaStatus().version())));
+    }
+
+    /** A materialized view that is copied without its query becomes a table. */
+    private static SqlTable asOrdinary(SqlTable table, SqlCatalog catalog) {
+        TableDescription stored = table.description();
+        return table.isMaterialized()
+                ? catalog.of(new TableDescription(
+                        table.definition()
+                                .withSchema(TableTraits.with(
+                                        table.definition().schema(), TableTraits.MATERIALIZED_TAG, null)),
+                        stored.status(),
+                        stored.version(),
+                        stored.created(),
+                        stored.size(),
+                        stored.indexes(),
+                        stored.schemaStatus()))
+                : table;
     }
 
     /** A dump without the rules of a table would look complete. */

@@ -142,7 +142,8 @@ final class DumpedTable {
                                 + " " + idleParts(declared.idle().get(TableKeys.indexName(index)), columns)));
         String comment = table.definition().schema().comment();
         if (comment != null) {
-            statements.add("COMMENT ON TABLE " + name + " IS " + StoredLiteral.text(comment));
+            statements.add((table.isMaterialized() ? "COMMENT ON MATERIALIZED VIEW " : "COMMENT ON TABLE ") + name
+                    + " IS " + StoredLiteral.text(comment));
         }
         table.definition().columns().forEach(column -> addDetails(column, statements));
         return statements;
@@ -151,7 +152,8 @@ final class DumpedTable {
     /** A new column takes the default and NOT NULL of its domain, which this one may have dropped. */
     private void addDetails(ColumnDefinition column, List<String> statements) {
         String columnName = RuleText.ofName(column.name());
-        if (table.rules().declarations().types().get(column.name()) instanceof Domain domain) {
+        if (table.rules().declarations().types().get(column.name()) instanceof Domain domain
+                && !table.isMaterialized()) {
             String drop = "ALTER TABLE " + name + " ALTER COLUMN " + columnName + " DROP ";
             if (domain.byDefault() != null && column.byDefault() == null) {
                 statements.add(drop + "DEFAULT");

@@ -212,7 +212,9 @@ public final class PlanExecutor {
                     });
             executor.execute(defining);
             execution.withdrawAdvice();
-            return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
+            return copied.isEmpty()
+                            || defining instanceof Plan.RefreshingView
+                            || !execution.options().has(Meaning.COUNTED_COPIES)
                     ? new Outcome.Done()
                     : new Outcome.Count(copied.get(0).count());
         } else if (plan instanceof Plan.OfDatabase database) {

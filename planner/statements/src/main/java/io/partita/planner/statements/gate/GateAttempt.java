@@ -136,6 +136,13 @@ final class GateAttempt {
             return;
         }
         sent.set(place, request.with(table.guard(request.options())));
+        if (table.isMaterialized()) {
+            refusals.put(
+                    place,
+                    StoreException.validation("The table " + name
+                            + " is a materialized view; write its tables, and run REFRESH MATERIALIZED VIEW"));
+            return;
+        }
         if (ClientWrite.isNeeded(table) && ClientWrite.isValid(table, request)) {
             group.writes = group.writes == null ? group.catalog.begin(table, group::find) : group.writes;
             group.places.add(place);

@@ -229,15 +229,19 @@ public final class ShownRows {
     private RowCursor definition(String name, StoredTexts texts, SessionOptions.Dialect dialect) {
         SqlTable table = catalog.fresh(catalog.table(name));
         RecoveryWindow window = window(table.name());
+        String text = DefinitionText.of(
+                catalog.withCapacity(table.description().definition()),
+                timeToLive(table.name()),
+                window == null ? 0 : window.days(),
+                dialect,
+                texts.spelling(table, dialect),
+                catalog.capabilities().hasGate());
         add(
                 StoredNames.shown(name),
-                DefinitionText.of(
-                        catalog.withCapacity(table.description().definition()),
-                        timeToLive(table.name()),
-                        window == null ? 0 : window.days(),
-                        dialect,
-                        texts.spelling(table, dialect),
-                        catalog.capabilities().hasGate()));
+                catalog.queryOf(table)
+                        .filter(catalog::shows)
+                        .map(view -> texts.printed(view).statement(dialect) + (text.isEmpty() ? "" : ";\n" + text))
+                        .orElse(text));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
     }
 
@@ -332,7 +336,7 @@ public final class ShownRows {
 
     private RowCursor views(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
-        for (View view : catalog.views().values()) {
+        for (View view : catalog.allViews().values()) {
             if (like.matches(view.name()) && catalog.shows(view)) {
                 add(view.name(), String.join(", ", view.tables()), view.query());
             }
@@ -347,7 +351,7 @@ public final class ShownRows {
     }
 
     private RowCursor view(String name, StoredTexts texts, SessionOptions.Dialect dialect) {
-        View view = catalog.views().get(name);
+        View view = catalog.allViews().get(name);
         if (view == null || !catalog.shows(view)) {
             throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name + "\"");
         }

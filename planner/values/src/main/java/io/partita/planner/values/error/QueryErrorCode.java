@@ -52,7 +52,7 @@ public enum QueryErrorCode {
     SEQUENCE_EXHAUSTED("2200H"),
     /** CURRVAL before NEXTVAL. */
     NOTHING_DRAWN("55000"),
-    /** A job is in a state that does not allow the statement. */
+    /** A job or a materialized view is in a state that does not allow the statement. */
     WRONG_STATE("55000"),
     /** The condition of a keyed write was false, in the partiql dialect. */
     CONDITION_FAILED("23P01"),

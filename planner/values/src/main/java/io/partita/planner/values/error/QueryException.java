@@ -132,7 +132,7 @@ public final class QueryException extends RuntimeException {
     /** Whether a statement was refused for its names, types or values, and so may be right under newer definitions. */
     public boolean mayDependOnDefinitions() {
         return !(getCause() instanceof StoreException)
-                && Stream.of("21", "22", "23", "42").anyMatch(code().sqlState()::startsWith);
+                && Stream.of("21", "22", "23", "42", "55000").anyMatch(code().sqlState()::startsWith);
     }
 
     /** Whether the store has refused a request for the user's rights. */

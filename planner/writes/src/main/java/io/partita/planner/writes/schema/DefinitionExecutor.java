@@ -126,6 +126,8 @@ public final class DefinitionExecutor {
             create(creating);
         } else if (plan instanceof Plan.RenamingView renaming) {
             rename(renaming);
+        } else if (plan instanceof Plan.RefreshingView refreshing) {
+            refresh(refreshing);
         } else if (plan instanceof Plan.DroppingView dropping) {
             drop(dropping);
         }
@@ -162,7 +164,7 @@ public final class DefinitionExecutor {
         try {
             List<Execution.Warning> ofViews = new ArrayList<>();
             UnaryOperator<View> follow = texts.following(plan, ofViews::add);
-            DependentViews dependent = new DependentViews(store, catalog, execution);
+            DependentViews dependent = lifecycle.dependentViews();
             views.change(
                     plan,
                     view -> dependent.admit(plan, view, (reader, column) -> texts.uses(reader, plan, column))
@@ -270,6 +272,17 @@ public final class DefinitionExecutor {
             catalog.invalidate(plan.view().name());
             catalog.invalidate(plan.copy().view().name());
         }
+    }
+
+    private void refresh(Plan.RefreshingView plan) {
+        if (!execution.isInDraft()) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "REFRESH MATERIALIZED VIEW cannot be part of a prepared batch; execute it by itself");
+        }
+        changes.refill(plan.table(), plan.filling() == null ? null : () -> queries.apply(plan.filling()));
+        catalog.invalidate(plan.table());
+        catalog.discardSamples(plan.table());
     }
 
     private void drop(Plan.DroppingView plan) {

@@ -58,6 +58,8 @@ final class NameLocks {
         } else if (step instanceof Plan.RenamingView renaming) {
             define(renaming.view().name());
             add(renaming.copy(), used);
+        } else if (step instanceof Plan.RefreshingView refreshing) {
+            define(refreshing.table());
         } else if (step instanceof Plan.DroppingView dropping) {
             define(dropping.view());
         } else if (step instanceof Plan.CreatingSequence creating) {

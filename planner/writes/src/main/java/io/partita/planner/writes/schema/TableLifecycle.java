@@ -100,7 +100,11 @@ final class TableLifecycle {
         }
     }
 
-    /** Drops the table of a statement that has failed. */
+    DependentViews dependentViews() {
+        return new DependentViews(store, catalog, execution, this::discard);
+    }
+
+    /** Drops a table without regard to its views. */
     void discard(String table) {
         drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()));
     }
@@ -138,7 +142,7 @@ final class TableLifecycle {
         List<String> owned = catalog.hasTable(plan.table())
                 ? catalog.table(plan.table()).rules().sequences()
                 : List.of();
-        DependentViews views = new DependentViews(store, catalog, execution);
+        DependentViews views = dependentViews();
         views.admit(plan);
         try {
             changes.drop(plan.table(), plan.followers());
@@ -169,7 +173,7 @@ final class TableLifecycle {
                 .toList();
         if ((steps.size() > 1 && !plans.isEmpty())
                 || plans.stream().anyMatch(plan -> !plan.followers().isEmpty())) {
-            plans.forEach(new DependentViews(store, catalog, execution)::admit);
+            plans.forEach(dependentViews()::admit);
             changes.checkDrop(plans);
         }
     }

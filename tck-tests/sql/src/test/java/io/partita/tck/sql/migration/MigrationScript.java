@@ -42,6 +42,19 @@ public final class MigrationScript {
         COMMENT ON TABLE $T IS 'number $N'
         CREATE OR REPLACE VIEW shown AS SELECT $N AS id
         DROP VIEW shown
+        CREATE MATERIALIZED VIEW kept AS SELECT id, $C AS n FROM $T
+        CREATE MATERIALIZED VIEW IF NOT EXISTS kept (id, n) AS SELECT MOD(x.id, 4), COUNT(y.id)::int FROM $T x LEFT JOIN $U y ON x.$C = y.id GROUP BY 1 WITH NO DATA
+        CREATE MATERIALIZED VIEW above AS SELECT MAX(n) AS n FROM kept
+        REFRESH MATERIALIZED VIEW kept
+        REFRESH MATERIALIZED VIEW CONCURRENTLY kept
+        REFRESH MATERIALIZED VIEW above
+        CREATE UNIQUE INDEX by_$I ON kept (id)
+        ALTER MATERIALIZED VIEW kept RENAME COLUMN n TO m
+        DROP MATERIALIZED VIEW kept
+        DROP MATERIALIZED VIEW IF EXISTS kept CASCADE
+        ALTER TABLE $T DROP COLUMN $C CASCADE
+        UPDATE kept SET id = $N
+        SELECT * FROM kept ORDER BY id
         CREATE SEQUENCE counter START $N
         DROP SEQUENCE counter
         CREATE TYPE mood AS ENUM ('sad', 'glad')
@@ -112,6 +125,9 @@ public final class MigrationScript {
         List<String> queries = new ArrayList<>(
                 List.of(
                         "SELECT * FROM shown",
+                        "SELECT * FROM kept ORDER BY id",
+                        "SELECT * FROM above",
+                        "SELECT matviewname, hasindexes, ispopulated FROM pg_matviews ORDER BY 1",
                         "SELECT CAST('sad' AS mood)",
                         "SELECT sequence_name FROM information_schema.sequences ORDER BY 1",
                         "SELECT table_name, column_name, is_nullable, data_type FROM information_schema.columns WHERE table_schema = 'public' AND table_name <> 'shown' ORDER BY 1, 2"));

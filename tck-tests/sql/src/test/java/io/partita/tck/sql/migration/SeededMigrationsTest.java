@@ -41,6 +41,9 @@ class SeededMigrationsTest {
     private static final int SEEDS = Integer.getInteger("migration.seeds", Level.pick(3, 40));
     private static final String FAILED = "failed";
 
+    /** The SQLSTATE of a materialized view that lacks its data or a unique index. */
+    private static final String UNREADY = "55000";
+
     @Test
     void embedded() throws Exception {
         compare(SEEDS, seed -> "jdbc:partita:mem:migration-" + UUID.randomUUID() + "?dialect=postgresql");
@@ -203,7 +206,7 @@ class SeededMigrationsTest {
             assertThat(result(client, sql))
                     .as(() -> history + "\nthen " + sql + " " + lastMessage)
                     .isEqualTo(expected);
-            return !expected.equals(FAILED);
+            return !expected.equals(FAILED) && !expected.equals(UNREADY);
         }
 
         /** A statement may have several faults, so any of the user's counts as the same. */

@@ -73,7 +73,11 @@ function metadata(listings, table, { session }) {
 /** At Amazon, only a table that is named comes with its comment. @param {Options} options @param {string} name or empty for all @returns {Promise<Listed[]>} */
 export async function tables(options = {}, name = "") {
   const found = await metadata(["tables"], name, options);
-  return found.tables.map((row) => ({ name: row.TABLE_NAME, kind: /** @type {Listed["kind"]} */ (row.TABLE_TYPE), comment: row.REMARKS }));
+  return found.tables.map((row) => ({
+    name: row.TABLE_NAME,
+    kind: /** @type {Listed["kind"]} */ (row.TABLE_TYPE.replace("MATERIALIZED ", "")),
+    comment: row.REMARKS,
+  }));
 }
 
 /**

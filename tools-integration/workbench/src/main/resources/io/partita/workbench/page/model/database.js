@@ -30,7 +30,7 @@ async function read(all, chosen, progress) {
     found.push(table);
   }
   const absent = all.map(({ name }) => name).filter((name) => !chosen.has(name));
-  const { first, lateKeys } = await schemaOf(found, await sequencesOf(found), {}, (view) => {
+  const { first, late } = await schemaOf(found, await sequencesOf(found), {}, (view) => {
     const isComplete = !absent.some((name) => mentions(view.query, name));
     if (!isComplete) {
       absent.push(view.view_name);
@@ -40,7 +40,7 @@ async function read(all, chosen, progress) {
   return {
     name: "Database",
     description: "",
-    statements: [...first, ...lateKeys],
+    statements: [...first, ...late],
     patterns: [],
     unapplied: [],
     database: url(),

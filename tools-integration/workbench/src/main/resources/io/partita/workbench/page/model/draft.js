@@ -82,12 +82,12 @@ export async function openDraft(model, progress) {
       for (const listed of (await tables(session)).filter(({ kind }) => kind === "TABLE")) {
         all.push(await read(listed));
       }
-      const { tables: ordered, others, first, lateKeys } = await schemaOf(all, sequences, session);
+      const { tables: ordered, others, first, late } = await schemaOf(all, sequences, session);
       return {
         tables: ordered,
         others,
-        definitions: [...first, ...lateKeys],
-        statements: [...first, ...ordered.flatMap(sampleStatements), ...(await restarts()), ...lateKeys],
+        definitions: [...first, ...late],
+        statements: [...first, ...ordered.flatMap(sampleStatements), ...(await restarts()), ...late],
       };
     },
   };

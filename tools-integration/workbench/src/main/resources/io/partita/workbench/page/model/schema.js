@@ -66,7 +66,7 @@ function typeStatement(type) {
 }
 
 /**
- * The statements `first` come before any item, and `lateKeys` after all.
+ * The statements `first` come before any item, and the statements `late` after all.
  *
  * @template {DefinedTable} T
  * @param {T[]} tables
@@ -78,13 +78,19 @@ export async function schemaOf(tables, sequences, options, hasView = () => true)
   const ordered = inOrder(tables, (child, parent) => child.parents.some((key) => key.parent === parent.name));
   const { creations, lateKeys } = definitionsOf(ordered);
   const views = [];
+  const late = [...lateKeys];
   for (const view of inOrder(await listing("SHOW VIEWS", options), (reader, other) => mentions(reader.query, other.view_name)).filter(
     hasView,
   )) {
-    views.push((await listing(`SHOW CREATE VIEW ${quotedName(view.view_name)}`, options))[0].statement);
+    const { statement } = (await listing(`SHOW CREATE VIEW ${quotedName(view.view_name)}`, options))[0];
+    views.push(statement);
+    if (statement.startsWith("CREATE MATERIALIZED ")) {
+      late.push(`REFRESH MATERIALIZED VIEW ${quotedName(view.view_name)}`);
+    }
   }
   const types = (await userTypes(options)).map(typeStatement);
-  return { tables: ordered, others: [...types, ...sequences, ...views], first: [...types, ...sequences, ...creations, ...views], lateKeys };
+  const first = [...types, ...sequences, ...creations, ...views];
+  return { tables: ordered, others: [...types, ...sequences, ...views], first, late };
 }
 
 /**

@@ -85,7 +85,7 @@ public final class PartiqlPlanner {
                         session.options()));
         return statement instanceof Statement.QueryStatement query
                 ? new BoundStatement.Queried(read(query.query(), table, parsed.index()))
-                : write(statement, table.writable(statement.position()));
+                : write(statement, table.writable(statement.position()).ordinary(statement.position()));
     }
 
     private BoundQuery read(Query query, SqlTable table, @Nullable String index) {

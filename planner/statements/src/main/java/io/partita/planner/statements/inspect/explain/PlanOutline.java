@@ -70,6 +70,8 @@ final class PlanOutline {
                     + changing.table().name() + " in " + changing.region());
         } else if (plan instanceof Plan.CreatingView creating) {
             return Outline.of("CreateView " + creating.view().name());
+        } else if (plan instanceof Plan.RefreshingView refreshing) {
+            return Outline.of("RefreshView " + refreshing.table());
         } else if (plan instanceof Plan.RenamingView renaming) {
             return Outline.of("RenameView " + renaming.view().name());
         } else if (plan instanceof Plan.DroppingView dropping) {

@@ -27,6 +27,7 @@ import io.partita.planner.catalog.table.MixedTimes;
 import io.partita.planner.catalog.table.SchemaKinship;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.catalog.table.TableKeys;
+import io.partita.planner.catalog.table.TableTraits;
 import io.partita.planner.plans.CapacityPlan;
 import io.partita.planner.plans.Plan;
 import io.partita.planner.plans.RowRewrite;
@@ -315,6 +316,37 @@ public final class TableChanges {
                 throw failure;
             }
         });
+    }
+
+    /**
+     * Replaces the rows of a materialized view. It runs in a draft, which takes all of it back after a failure.
+     *
+     * @param rows null for WITH NO DATA
+     */
+    public void refill(String name, @Nullable Supplier<RowSource> rows) {
+        truncate(List.of(name));
+        SqlTable table = existing(name);
+        if (table.isUnpopulated() != (rows == null)) {
+            table = alter(
+                    table,
+                    TableTraits.with(
+                            table.definition().schema(), TableTraits.UNPOPULATED_TAG, rows == null ? "true" : null));
+        }
+        if (rows == null) {
+            return;
+        }
+        try (ChangeLease lease = new ChangeLease(context, table, false)) {
+            fill(lease, rows);
+        }
+        if (table.rules().needGuards()) {
+            rebuild(existing(name), true).stream().findFirst().ifPresent(violation -> {
+                throw new QueryException(
+                                QueryErrorCode.DUPLICATE_KEY,
+                                "the materialized view keeps its former rows, because the new ones break its index "
+                                        + violation.rule() + ": " + violation.message())
+                        .breaking(violation.rule(), name);
+            });
+        }
     }
 
     private void fill(ChangeLease lease, Supplier<RowSource> query) {

@@ -234,7 +234,7 @@ public final class ViewSuccession {
             return new ArrayList<>(ViewTable.read(store).values());
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                return new ArrayList<>(catalog.stored().views().values());
+                return new ArrayList<>(catalog.stored().allViews().values());
             }
             throw failure;
         }
