@@ -2,12 +2,13 @@ package io.partita.engine.consensus;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.partita.engine.api.error.StoreException;
+import java.util.function.LongSupplier;
 
 /** What a group has to know of its replica. Called by JRaft's threads, so all of it must be quick. */
 interface GroupEvents {
 
     /** Entries of so many bytes were applied. */
-    void onApplied(long bytes);
+    void onApplied(long bytes, LongSupplier storeBytes);
 
     /** This member cannot go on. The first cause is the one that counts. */
     void onHalt(StoreException cause);

@@ -10,11 +10,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a member goes on, follows, and is due for a snapshot. Safe for several threads. */
 final class GroupState implements GroupEvents {
-    private final long logBytes;
+    private final SnapshotPace pace;
     private final MemberTerms terms = new MemberTerms();
     private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
     private final AtomicReference<@Nullable PeerId> silentLeader = new AtomicReference<>();
@@ -24,14 +25,10 @@ final class GroupState implements GroupEvents {
     private volatile Runnable haltListener = () -> {};
     private volatile CompletableFuture<@Nullable Void> nextLeader = new CompletableFuture<>();
 
-    /** Only for the applying thread. */
-    private long bytesSinceSnapshot;
-
     private final AtomicBoolean snapshotUnderWay = new AtomicBoolean();
 
-    /** @param logBytes after how many bytes a snapshot is due */
-    GroupState(long logBytes) {
-        this.logBytes = logBytes;
+    GroupState(SnapshotPace pace) {
+        this.pace = pace;
     }
 
     void onLeadership(Consumer<Boolean> listener) {
@@ -85,10 +82,9 @@ final class GroupState implements GroupEvents {
     }
 
     @Override
-    public void onApplied(long bytes) {
-        bytesSinceSnapshot += bytes;
-        if (bytesSinceSnapshot >= logBytes && snapshotUnderWay.compareAndSet(false, true)) {
-            bytesSinceSnapshot = 0;
+    public void onApplied(long bytes, LongSupplier storeBytes) {
+        if (pace.isDueAfter(bytes, storeBytes) && snapshotUnderWay.compareAndSet(false, true)) {
+            pace.snapshotBegins();
             logListener.run();
         }
     }

@@ -50,6 +50,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
     private final ConsensusOptions options;
     private final Listening listening;
     private final ElectionTimeout timeout;
+    private final LongSupplier nanoTime;
     private final ExecutorService background;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final Set<RaftGroup> groups = ConcurrentHashMap.newKeySet();
@@ -63,7 +64,9 @@ public final class RaftHost implements Consensus, AutoCloseable {
             HostAndPort address,
             ConsensusOptions options,
             Listening listening,
-            ElectionTimeout timeout) {
+            ElectionTimeout timeout,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.cluster = cluster;
         this.node = node;
         this.address = address;
@@ -109,7 +112,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
             ElectionTimeout timeout = new ElectionTimeout(options, nanoTime);
             Listening listening = new Listening(listen(listen, requests, checks, timeout), requests, checks);
             DirectResponses.install();
-            RaftHost host = new RaftHost(cluster, node, address, options, listening, timeout);
+            RaftHost host = new RaftHost(cluster, node, address, options, listening, timeout, nanoTime);
             NodeManager.getInstance().addAddress(new Endpoint(address.host(), address.port()));
             return host;
         } catch (RuntimeException e) {
@@ -169,7 +172,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
     public RaftGroup open(int replicaSetId, Path directory, List<HostAndPort> founders, StoreBudget budget) {
         ReplicaIdentity identity = new ReplicaIdentity(cluster, node, replicaSetId);
         GroupMember member = new GroupMember(identity, address, options, background, timeout);
-        GroupState state = new GroupState(options.snapshots().logBytes());
+        GroupState state = new GroupState(new SnapshotPace(options.snapshots().logBytes(), nanoTime));
         GroupDirectory opened = GroupDirectory.open(directory, identity, budget, state::onHalt);
         try {
             return begin(member, opened, GroupDirectory.isRenewed(directory) ? List.of() : founders, state);

@@ -68,7 +68,7 @@ final class ReplicaMachine implements StateMachine {
         } catch (RuntimeException | Error e) {
             halt(batch, entries, e);
         }
-        events.onApplied(bytes);
+        events.onApplied(bytes, store::approximateBytes);
     }
 
     /** Nothing that is not committed may count as applied: strong reads rely on the applied index. */

@@ -3,12 +3,12 @@ package io.partita.engine.consensus;
 /**
  * When a group's log is cut off behind a snapshot, and how fast snapshots travel.
  *
- * @param logBytes after how many bytes of commands a snapshot is taken
+ * @param logBytes after how many bytes of commands a snapshot is taken, at the latest
  * @param bytesPerSecond how fast a snapshot is sent or received, at most
  */
 public record SnapshotOptions(long logBytes, long bytesPerSecond) {
 
-    /** A snapshot every 256 MB; 64 MB a second. */
+    /** A snapshot at least every 256 MB; 64 MB a second. */
     public static final SnapshotOptions DEFAULT = new SnapshotOptions(256L << 20, 64L << 20);
 
     public SnapshotOptions {

@@ -116,6 +116,15 @@ public final class ReplicaStore implements AutoCloseable {
         listener = newListener;
     }
 
+    /** About the size of a copy. A store that has failed has no use for one. */
+    public long approximateBytes() {
+        try {
+            return store.approximateBytes(new byte[0], new byte[0]);
+        } catch (StoreException failure) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     /** Copies the store as it is, or a little later. */
     void checkpoint(Path target) {
         store.checkpoint(target);
