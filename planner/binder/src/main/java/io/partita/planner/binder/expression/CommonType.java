@@ -166,6 +166,16 @@ public final class CommonType {
         places.stream()
                 .filter(place -> form.element() == null || !isOpen(matched.get(place)))
                 .forEach(place -> matched.set(place, types.texts().inForm(form, matched.get(place), binding)));
+        results.stream()
+                .filter(result -> !isOpen(result))
+                .findFirst()
+                .map(types.forms()::of)
+                .ifPresent(first -> places.forEach(place -> matched.set(
+                        place,
+                        documents
+                                .expressions()
+                                .dialect()
+                                .amongChars(matched.get(place), types.forms().of(operands.get(place)), first, form))));
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         return choice(

@@ -47,6 +47,8 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
             "TO_JSONB",
             "JSONB_BUILD_OBJECT",
             "JSONB_BUILD_ARRAY");
+    private static final Set<SqlType> PRINTED_AS_STORED =
+            Set.of(SqlType.ANY, SqlType.STRING, SqlType.INTEGER, SqlType.BIGINT, SqlType.BOOLEAN, SqlType.DATE);
     private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
 
     /** Whether a value has a meaning, by its dialect or by its tables. */
@@ -193,10 +195,37 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 && place == 1
                 && !(value instanceof Scalar.Constant constant && !DialectOperand.namesZone(constant.value()))) {
             return DialectOperand.TEMPLATE.of(value);
+        } else if (name.equals("ARRAY_JOIN") && place == 0) {
+            return joined(value);
         } else if (SEE_PADDING.contains(name)) {
             return padded(value);
         }
         return !function.parameter(place).isGeneric() && padding(value) > 0 ? DialectOperand.UNPADDED.of(value) : value;
+    }
+
+    /** The elements of an array are joined as they are printed. Texts and whole numbers need nothing for that. */
+    private Scalar joined(Scalar array) {
+        ColumnDescription column = new ScalarTypes(scope).describe("", array);
+        SqlType element = column.form().element();
+        return element == null || PRINTED_AS_STORED.contains(element) || !has(Meaning.POSTGRESQL_TEXT, array)
+                ? array
+                : DialectFunction.elementTextsOf(styled(array), column);
+    }
+
+    /**
+     * Prepares one of the values of a choice or a set operation. Trailing blanks do not count if the first with a type is a CHAR(n).
+     *
+     * @param common the form of the result
+     */
+    public Scalar amongChars(Scalar value, ValueForm own, ValueForm first, ValueForm common) {
+        boolean isChar = TypedText.of(common) == TypedText.CHAR;
+        if ((TypedText.of(own) == TypedText.CHAR ? isChar : TypedText.of(first) != TypedText.CHAR)
+                || !binding.hasOnSqlTables(Meaning.POSTGRESQL_TEXT)) {
+            return value;
+        }
+        return isChar
+                ? spelt(TypedText.CHAR, value)
+                : DialectOperand.UNPADDED.of(new Scalar.Call(TypedText.CHAR, List.of(value)));
     }
 
     /** Prepares the pattern of a LIKE that has an escape. */
@@ -247,6 +276,12 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         }
         ColumnDescription column = new ScalarTypes(scope).describe("", value);
         SqlType type = Objects.requireNonNullElse(column.form().element(), column.type());
+        if (type == SqlType.BINARY) {
+            // The bytes of "null" would pass for JSON's null.
+            return column.type() == SqlType.LIST
+                    ? DialectFunction.elementTextsOf(value, column)
+                    : DialectFunction.textOf(value, column);
+        }
         return type.isTimestamp()
                 ? new Scalar.Call(DialectFunction.JSON_TIME, List.of(value, DocumentOperands.name(type)))
                 : styled(value);

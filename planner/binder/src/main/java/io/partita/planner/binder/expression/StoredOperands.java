@@ -6,7 +6,9 @@ import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.bound.BoundRelation;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.catalog.sample.SampledForms;
+import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
@@ -200,6 +202,15 @@ final class StoredOperands {
             }
         }
         return typed;
+    }
+
+    /** Whether a scalar is an attribute of documents in which the sample has a time such as {@code 2024/3/1}. */
+    boolean hasUnsortedTimes(Scalar value) {
+        SqlCatalog catalog = expressions.binding().catalog();
+        String attribute = readsItems(value) ? types.attribute(value) : null;
+        SqlTable table = attribute == null ? null : documentTable(value);
+        return table != null
+                && new SampledOffsets(catalog.samples(), table, catalog.isOnEngine()).areUnsorted(attribute);
     }
 
     /** Whether an operand is a literal that cannot be compared with a time. */

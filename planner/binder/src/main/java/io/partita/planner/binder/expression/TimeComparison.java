@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares, orders and groups dates, times and intervals by their values instead of their text. An operand of another
  * type is read as a time, too. The exception is known text beside a computed date, which is compared with the text of
- * the date, so that a key such as {@code 2024-05-17#42} keeps its range.
+ * the date, so that a key such as {@code 2024-05-17#42} keeps its range. That needs times whose texts sort as dates do.
  */
 public final class TimeComparison {
 
@@ -153,7 +153,8 @@ public final class TimeComparison {
         }
         for (Scalar other : others) {
             if (types.of(other) == SqlType.STRING
-                    && (common != SqlType.TIMESTAMP || (mayBePartOfKey(other) && !TypedColumn.is(other)))) {
+                    && (common != SqlType.TIMESTAMP || (mayBePartOfKey(other) && !TypedColumn.is(other)))
+                    && !stored.hasUnsortedTimes(other)) {
                 return null;
             }
         }

@@ -191,6 +191,8 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
                                         each.type().isTimestamp()
                                                         || each.type() == SqlType.INTERVAL
                                                         || each.form().element() == SqlType.INTERVAL
+                                                        || each.type() == SqlType.BINARY
+                                                        || each.form().element() == SqlType.BINARY
                                                 ? CallSpellings.of("TO_JSONB", column(name, each.name()))
                                                 : column(name, each.name()),
                                         none),

@@ -130,8 +130,26 @@ final class CommonColumn {
         }
     }
 
+    /** The form of the first branch that has a type. */
+    static ValueForm firstForm(List<Branch> branches) {
+        return branches.stream()
+                .filter(branch -> branch.literal() == null)
+                .map(branch -> branch.column().form())
+                .findFirst()
+                .orElse(ValueForm.NONE);
+    }
+
     /** The value of a branch in the type of the column. A number is not rounded. */
-    static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
+    static Scalar converted(Scalar value, Branch branch, ValueForm first, ColumnDescription common, Binding binding) {
+        return new DialectBinder(binding, null)
+                .amongChars(
+                        converted(value, branch, common, binding),
+                        branch.column().form(),
+                        first,
+                        common.form());
+    }
+
+    private static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
         SqlType type = common.type();
         if (branch.parameter() != null && binding.has(Meaning.STRICT_TYPES)) {
             return new ExpressionBinder(binding, null).parameters().typedAs(branch.parameter(), value, common);

@@ -14,6 +14,7 @@ import io.partita.planner.plans.Plan;
 import io.partita.planner.plans.RowNode;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.type.ColumnDescription;
+import io.partita.planner.values.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,12 +87,13 @@ final class ConstantQueryBinder {
                         row.get(i)));
             }
             columns.add(CommonColumn.of(branches, binding, values.position()));
+            ValueForm first = CommonColumn.firstForm(branches);
             for (int row = 0; row < rows.size(); row++) {
                 rows.get(row)
                         .set(
                                 i,
                                 CommonColumn.converted(
-                                        rows.get(row).get(i), branches.get(row), columns.get(i), binding));
+                                        rows.get(row).get(i), branches.get(row), first, columns.get(i), binding));
             }
         }
         return new BoundRelation.Query(new BoundRelation.Constants(rows, columns.size()), columns);

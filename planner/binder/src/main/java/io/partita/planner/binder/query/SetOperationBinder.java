@@ -69,13 +69,15 @@ final class SetOperationBinder {
                     operation.position());
         }
         List<ColumnDescription> columns = new ArrayList<>();
+        List<List<Branch>> pairs = new ArrayList<>();
         for (int i = 0; i < left.branches.size(); i++) {
-            columns.add(CommonColumn.of(
-                    List.of(left.branches.get(i), right.branches.get(i)), binding, operation.position()));
+            pairs.add(List.of(left.branches.get(i), right.branches.get(i)));
+            columns.add(CommonColumn.of(pairs.get(i), binding, operation.position()));
         }
         OpenStar star = OpenStar.of(Stream.of(leftQuery.star(), rightQuery.star()));
         BoundRelation combined = combine.apply(
-                left.relation(columns, star != null, binding), right.relation(columns, star != null, binding));
+                left.relation(columns, pairs, star != null, binding),
+                right.relation(columns, pairs, star != null, binding));
         List<SqlType> types = Stream.concat(columns.stream(), Stream.of(OpenStar.COLUMN))
                 .limit(combined.width())
                 .map(ColumnDescription::certainType)
@@ -168,10 +170,12 @@ final class SetOperationBinder {
             branches.add(Branch.of(query.columns().get(column), expression(query.relation(), column)));
         }
 
-        BoundRelation relation(List<ColumnDescription> columns, boolean isOpen, Binding binding) {
+        BoundRelation relation(
+                List<ColumnDescription> columns, List<List<Branch>> pairs, boolean isOpen, Binding binding) {
             List<Scalar> outputs = new ArrayList<>();
             for (int i = 0; i < values.size(); i++) {
-                outputs.add(CommonColumn.converted(values.get(i), branches.get(i), columns.get(i), binding));
+                outputs.add(CommonColumn.converted(
+                        values.get(i), branches.get(i), CommonColumn.firstForm(pairs.get(i)), columns.get(i), binding));
             }
             if (isOpen) {
                 outputs.add(hidden);

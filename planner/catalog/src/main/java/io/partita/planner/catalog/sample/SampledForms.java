@@ -8,7 +8,10 @@ import io.partita.planner.values.expression.TimeKeys;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.form.TimeForm;
+import io.partita.planner.values.text.TemporalParser;
 import io.partita.planner.values.type.ValueJson;
+import java.time.DateTimeException;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,6 +44,9 @@ public final class SampledForms {
     private static final Pattern RARE = Pattern.compile(
             "\\.0{3}$|\\.0{6}(Z|\\+00:00)?$|\\.\\d{6,}0(?!\\d)|\\.\\d{3}\\+00|:\\d\\d\\+0000$|\\+00$| UTC$|^.{16}[-+]\\d| [-+]\\d+$");
 
+    /** What begins as a date does, and is more than a date with all its digits. */
+    private static final Pattern LOOSE = Pattern.compile("(?!\\d{4}-\\d\\d-\\d\\d$)\\s*\\d{4}[-/]\\d\\d?[-/]\\d");
+
     /** Each attribute with the forms in which one of its fractions of a second ends in a zero. */
     private final Set<Map.Entry<String, AttributeValue>> padded = new HashSet<>();
 
@@ -48,6 +54,7 @@ public final class SampledForms {
     private final Map<String, Set<StringValue>> spellings = new HashMap<>();
     private final Set<String> withJson = new HashSet<>();
     private final Set<String> withOffsets = new HashSet<>();
+    private final Set<String> unsorted = new HashSet<>();
     private final Set<String> withoutTimes = new HashSet<>();
 
     public SampledForms(List<Item> items) {
@@ -62,6 +69,12 @@ public final class SampledForms {
                         && PADDED.matcher(time.value()).find()) {
                     padded.add(Map.entry(name, form));
                 }
+            }
+            if (form == null
+                    && value instanceof StringValue time
+                    && !unsorted.contains(name)
+                    && isLooseTime(time.value())) {
+                unsorted.add(name);
             }
             if (value instanceof StringValue time
                     && TimeKeys.hasSeconds(time.value())
@@ -79,7 +92,7 @@ public final class SampledForms {
             }
         }));
         values.forEach((name, count) -> {
-            if (count > 0 && !spellings.containsKey(name)) {
+            if (count > 0 && !spellings.containsKey(name) && !unsorted.contains(name)) {
                 withoutTimes.add(name);
             }
         });
@@ -96,6 +109,14 @@ public final class SampledForms {
                     .findFirst()
                     .ifPresent(alike -> examples.put(name, usual(alike)));
         });
+    }
+
+    private static boolean isLooseTime(String text) {
+        try {
+            return LOOSE.matcher(text).lookingAt() && !(TemporalParser.parse(text) instanceof LocalTime);
+        } catch (DateTimeException noTime) {
+            return false;
+        }
     }
 
     /** The most frequent number of digits, and of two such the larger one. */
@@ -152,7 +173,9 @@ public final class SampledForms {
      */
     public boolean sortsWrongly(String key, @Nullable AttributeValue form) {
         return form instanceof StringValue time
-                && spellings.getOrDefault(key, Set.of()).stream().anyMatch(stored -> !TimeForm.sortAlike(stored, time));
+                && (unsorted.contains(key)
+                        || spellings.getOrDefault(key, Set.of()).stream()
+                                .anyMatch(stored -> !TimeForm.sortAlike(stored, time)));
     }
 
     /** Whether an attribute has a timestamp, or no value from which to judge. */
@@ -160,9 +183,16 @@ public final class SampledForms {
         return !withoutTimes.contains(attribute);
     }
 
-    /** The attributes of which a value is a timestamp that a lookup would miss, mostly for its offset. */
-    public Set<String> withOffsets() {
-        return Collections.unmodifiableSet(withOffsets);
+    /**
+     * The attributes with times that a key would miss.
+     *
+     * @param withOffsets a lookup would, mostly for an offset
+     * @param unsorted a range would too, because a text such as {@code 2024-3-1 9:00} sorts anywhere
+     */
+    public record OddTimes(Set<String> withOffsets, Set<String> unsorted) {}
+
+    public OddTimes oddTimes() {
+        return new OddTimes(Collections.unmodifiableSet(withOffsets), Collections.unmodifiableSet(unsorted));
     }
 
     /** Whether any value of an attribute is JSON text. */

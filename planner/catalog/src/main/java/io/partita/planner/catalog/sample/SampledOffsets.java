@@ -2,12 +2,20 @@ package io.partita.planner.catalog.sample;
 
 import io.partita.planner.catalog.table.OffsetTimes;
 import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.values.row.Hidden;
 
 /** Finds times with offsets in the keys of a table whose store does not note them. It takes a sample only when it is asked. */
 public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnEngine) {
     /** Whether an item has such a time in a key attribute. A lookup of the usual spellings would miss that item. */
     public boolean areIn(String attribute) {
         return OffsetTimes.mayBeIn(table, attribute, isOnEngine)
-                && samples.plannedOffsets(table).contains(attribute);
+                && samples.plannedOffsets(table).withOffsets().contains(attribute);
+    }
+
+    /** Whether an item of a document table has a time there whose text sorts anywhere, so that the key can neither bound nor order times. */
+    public boolean areUnsorted(String attribute) {
+        return !table.isSqlTable()
+                && !Hidden.isName(attribute)
+                && samples.plannedOffsets(table).unsorted().contains(attribute);
     }
 }

@@ -25,7 +25,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,7 +107,7 @@ public final class TableSamples {
         volatile boolean hasPlannedMembers;
 
         /** The attributes with offsets by which a plan has chosen its path; null if no plan has asked. */
-        volatile @Nullable Set<String> plannedOffsets;
+        volatile SampledForms.@Nullable OddTimes plannedOffsets;
 
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
@@ -249,9 +248,9 @@ public final class TableSamples {
         return slot.forms;
     }
 
-    /** As {@link SampledForms#withOffsets}, for a plan that is to be made again when they change. */
-    Set<String> plannedOffsets(SqlTable table) {
-        Set<String> names = forms(table).withOffsets();
+    /** As {@link SampledForms#oddTimes}, for a plan that is to be made again when they change. */
+    SampledForms.OddTimes plannedOffsets(SqlTable table) {
+        SampledForms.OddTimes names = forms(table).oddTimes();
         slot(table).plannedOffsets = names;
         return names;
     }
@@ -502,9 +501,9 @@ public final class TableSamples {
         }
         MemberNames former = slot.members;
         slot.members = MemberNames.of(items);
-        Set<String> offsets = slot.plannedOffsets;
+        SampledForms.OddTimes offsets = slot.plannedOffsets;
         if ((slot.hasPlannedMembers && !former.isLike(slot.members))
-                || (offsets != null && !offsets.equals(slot.forms.withOffsets()))) {
+                || (offsets != null && !offsets.equals(slot.forms.oddTimes()))) {
             slot.hasPlannedMembers = false;
             slot.plannedOffsets = null;
             onChange.run();

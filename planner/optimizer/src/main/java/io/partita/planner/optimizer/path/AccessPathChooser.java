@@ -33,6 +33,7 @@ import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Exclusion;
 import io.partita.planner.values.expression.LookedUp;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.predicate.AttributePaths;
 import io.partita.planner.values.predicate.KeyTerm;
 import io.partita.planner.values.predicate.PredicateSimplifier;
@@ -307,10 +308,23 @@ public final class AccessPathChooser {
                         .toList()
                 : weighing.keyConjuncts();
         return ComputedTimes.with(
-                EqualTimes.asRanges(usable, target.key(), request.rules().offsets()),
+                EqualTimes.asRanges(
+                        usable.stream()
+                                .filter(conjunct -> !comparesUnsorted(conjunct, target))
+                                .toList(),
+                        target.key(),
+                        request.rules().offsets()),
                 target,
                 request.rules().isInUtc(),
                 estimator);
+    }
+
+    private boolean comparesUnsorted(Scalar conjunct, AccessTarget target) {
+        return conjunct.has(part -> part instanceof Scalar.Call call
+                && call.function() == ScalarFunctions.TIME_ORDER
+                && call.operands().get(0) instanceof Scalar.Attribute time
+                && target.key().contains(time.path().attribute())
+                && request.rules().hasUnsortedTimes(time.path().attribute()));
     }
 
     private boolean isDistrusted(AccessTarget target, String attribute) {
@@ -336,6 +350,9 @@ public final class AccessPathChooser {
                         || addsNulls
                         || target.key().attributes().stream()
                                 .anyMatch(attribute -> isDistrusted(target, attribute.name()))
+                        || (target.key().ordered()
+                                && weighing.keyConjuncts().stream()
+                                        .anyMatch(conjunct -> comparesUnsorted(conjunct, target)))
                 ? Optional.empty()
                 : OrderedKey.of(target, request.rules().isInUtc())
                         .flatMap(weighing::range)

@@ -73,10 +73,10 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
                         .anyMatch(each -> each.orders(sorts.get(0), terms.get(0).value()))) {
             sorted = 1;
         }
-        if (packed == null && request.rules().distrustsTimes()) {
+        if (packed == null) {
             sorted = (int) terms.stream()
                     .limit(sorted)
-                    .takeWhile(term -> !request.table().isTimestamp(term.attribute()))
+                    .takeWhile(term -> !isOfMisplacedTimes(term, request))
                     .count();
         }
         if (sorted < terms.size() || (packed != null && several)) {
@@ -169,5 +169,17 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
             }
         }
         return fixed;
+    }
+
+    /** Whether the store sorts the texts of a column in another order than that of their times. */
+    private static boolean isOfMisplacedTimes(OrderTerm term, AccessRequest request) {
+        String attribute = term.attribute();
+        return attribute != null
+                && ((request.rules().distrustsTimes() && request.table().isTimestamp(attribute))
+                        || (request.table()
+                                        .column(attribute)
+                                        .filter(column -> column.type().isTemporal())
+                                        .isPresent()
+                                && request.rules().hasUnsortedTimes(attribute)));
     }
 }

@@ -43,6 +43,11 @@ public record PathRules(
         withoutIndexes = Set.copyOf(withoutIndexes);
     }
 
+    /** Does what {@link SampledOffsets#areUnsorted} says. Ask only for an attribute that is read as a time, because it takes a sample. */
+    public boolean hasUnsortedTimes(String attribute) {
+        return offsets != null && offsets.areUnsorted(attribute);
+    }
+
     public PathRules trusting(@Nullable EntityRules rules) {
         return new PathRules(
                 namedOnly,

@@ -137,6 +137,8 @@ class DeclaredFactsTest {
     private static Scalar.Call ofDialect(DialectFunction function) {
         return switch (function) {
             case TEXT -> call(function, 1, text("NUMBER"), new Scalar.Constant(AttributeValue.of(2)));
+            case ELEMENT_TEXTS ->
+                call(function, 1, text("LIST"), new Scalar.Constant(AttributeValue.of(2)), text("NUMBER"));
             case IN_RANGE -> call(function, 1, "INTEGER");
             case JSON_TIME -> call(function, 1, "TIMESTAMPTZ");
             default -> call(function, 2);

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public enum TimeKeys implements ScalarFunction {
     private static final DateTimeFormatter OF_PYNAMODB =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSxx", Locale.ROOT);
 
+    private static final Pattern FIRST_DAY = Pattern.compile("(-01)?-01$");
     private static final int DATE = 10;
     public static final int SECOND = 19;
     private static final int MICROSECOND = 26;
@@ -364,7 +366,8 @@ public enum TimeKeys implements ScalarFunction {
     private static String begun(String time, SqlType type) {
         String shown = time.indexOf(END) < 0 ? time : time.substring(0, time.indexOf(END));
         if (type == SqlType.DATE || shown.endsWith("T00:00:00")) {
-            return date(shown);
+            // A month or a year stands for its first day.
+            return FIRST_DAY.matcher(date(shown)).replaceFirst("");
         }
         return shown.endsWith(":00") ? shown.substring(0, shown.length() - 3) : shown;
     }

@@ -36,6 +36,8 @@ public enum DialectFunction implements ScalarFunction {
                             : dividend.divideToIntegralValue(divisor))),
     /** The {@link PostgresqlText} of its first operand. The others are the name of its type, the size of its form, and the type of the elements of an array. */
     TEXT(SqlType.STRING, DialectFunction::text),
+    /** The same for each element of an array, which stays one. */
+    ELEMENT_TEXTS(SqlType.LIST, DialectFunction::elementTexts),
     /** The text of a row, which is the first operand. The others are its fields. */
     ROW_TEXT(SqlType.STRING, DialectFunction::rowText),
     /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
@@ -92,6 +94,11 @@ public enum DialectFunction implements ScalarFunction {
                         .toList());
     }
 
+    /** Returns a scalar for an array whose elements are the texts that PostgreSQL prints for them. */
+    public static Scalar elementTextsOf(Scalar array, ColumnDescription described) {
+        return new Scalar.Call(ELEMENT_TEXTS, ((Scalar.Call) textOf(array, described)).operands());
+    }
+
     private static @Nullable AttributeValue bytesAsText(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
         return (value instanceof AttributeValue.StringValue text ? TypedText.BYTEA.read(text.value()) : value)
@@ -112,18 +119,26 @@ public enum DialectFunction implements ScalarFunction {
         if (!Truth.isKnown(value)) {
             return value;
         }
+        String text = PostgresqlText.of(
+                value, SqlType.valueOf(Conversions.name(operands.get(1))), form(operands), arguments::timeZone);
+        return text == null ? value : AttributeValue.of(text);
+    }
+
+    private static @Nullable AttributeValue elementTexts(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return value instanceof AttributeValue.ListValue array
+                ? PostgresqlText.elements(array, form(operands), arguments::timeZone)
+                : value;
+    }
+
+    private static ValueForm form(List<Scalar> operands) {
         int scale = ((AttributeValue.NumberValue) ((Scalar.Constant) operands.get(2)).value())
                 .value()
                 .intValue();
         boolean isFloating =
                 Conversions.name(operands.get(operands.size() > 3 ? 3 : 1)).equals(SqlType.DOUBLE.name());
         ValueForm form = isFloating ? new ValueForm(SqlType.DOUBLE, scale) : ValueForm.decimal(scale);
-        String text = PostgresqlText.of(
-                value,
-                SqlType.valueOf(((AttributeValue.StringValue) ((Scalar.Constant) operands.get(1)).value()).value()),
-                operands.size() > 3 ? form.array(SqlType.valueOf(Conversions.name(operands.get(3)))) : form,
-                arguments::timeZone);
-        return text == null ? value : AttributeValue.of(text);
+        return operands.size() > 3 ? form.array(SqlType.valueOf(Conversions.name(operands.get(3)))) : form;
     }
 
     private static AttributeValue rowText(List<Scalar> operands, Row row, Arguments arguments) {
@@ -178,7 +193,7 @@ public enum DialectFunction implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == IN_RANGE || this == CHECKED_UUID || this == JSON_TIME;
+        return this == IN_RANGE || this == CHECKED_UUID || this == JSON_TIME || this == ELEMENT_TEXTS;
     }
 
     @Override

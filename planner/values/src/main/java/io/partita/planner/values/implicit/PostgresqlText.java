@@ -97,9 +97,23 @@ public final class PostgresqlText {
         } else if (value instanceof AttributeValue.ListValue && type != SqlType.JSON) {
             return Objects.requireNonNull(of(value, SqlType.LIST, array, zone));
         }
-        return ArrayText.element(Objects.requireNonNullElseGet(
-                of(value, type == SqlType.ANY ? SqlType.of(value.type()) : type, array.ofElement(), zone),
-                () -> Jsonb.text(value)));
+        return ArrayText.element(unquoted(value, array, zone));
+    }
+
+    private static String unquoted(AttributeValue element, ValueForm array, Supplier<ZoneId> zone) {
+        SqlType type = Objects.requireNonNull(array.element());
+        return Objects.requireNonNullElseGet(
+                of(element, type == SqlType.ANY ? SqlType.of(element.type()) : type, array.ofElement(), zone),
+                () -> Jsonb.text(element));
+    }
+
+    /** An array of the same dimensions with the text of each element. NULL stays NULL. */
+    static AttributeValue elements(AttributeValue.ListValue array, ValueForm form, Supplier<ZoneId> zone) {
+        return AttributeValue.of(array.elements().stream()
+                .map(each -> each instanceof AttributeValue.ListValue inner && form.element() != SqlType.JSON
+                        ? elements(inner, form, zone)
+                        : Truth.isKnown(each) ? AttributeValue.of(unquoted(each, form, zone)) : each)
+                .toList());
     }
 
     /** A field of a row, with quotes where it needs them. */
