@@ -29,6 +29,7 @@ enum BenchmarkSection {
     CHANGES,
     CACHE,
     REGIONS,
+    MIRROR,
     RELEASE,
     STATEMENTS;
 
@@ -66,6 +67,7 @@ enum BenchmarkSection {
             case CHANGES -> new Changes(settings, report, directory).run();
             case CACHE -> new CachedReads(settings, report, directory).run();
             case REGIONS -> new ReplicationLag(settings, report, directory).run();
+            case MIRROR -> new MirrorRates(settings, report, directory).run();
             case RELEASE -> new BesideRelease(settings, report, directory).run();
             case STATEMENTS -> new Statements(settings, report, Contender.all(directory)).run();
         }
