@@ -583,6 +583,19 @@ public final class SqlCatalog {
                 : Optional.empty();
     }
 
+    /** Whether this user sees only the views whose tables she may read. */
+    public boolean mayHideViews() {
+        try {
+            Map<String, View> unused = ViewTable.read(store);
+            return false;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw QueryException.of(failure);
+            }
+            return true;
+        }
+    }
+
     private Map<String, View> storedViews() {
         return Maps.filterValues(readViews(), view -> !view.isMaterialized());
     }

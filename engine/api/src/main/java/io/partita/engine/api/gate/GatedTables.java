@@ -8,6 +8,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ public final class GatedTables {
 
     /** The value of that option under which the gate refuses a write that breaks a constraint. */
     public static final String ALWAYS = "always";
+
+    /** The option that marks the table of a materialized view with the name of that view. */
+    public static final String MATERIALIZED_OPTION = "partita.materialized";
 
     private GatedTables() {}
 
@@ -73,6 +77,12 @@ public final class GatedTables {
         return fork != null && store.knownDefinition(name) != null
                 ? store.knownDefinition(fork.table())
                 : find(store, ForkName.tableOf(name));
+    }
+
+    /** Whether a table, with the name that the engine has for it, holds the rows of a materialized view. */
+    public static boolean isMaterialized(TableDefinition table) {
+        String view = table.tags().get(MATERIALIZED_OPTION);
+        return view != null && table.name().equals(prefix(table) + StoredNames.of(view));
     }
 
     /** Whether a table has {@code constraints = 'always'}. */

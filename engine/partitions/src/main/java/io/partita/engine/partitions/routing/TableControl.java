@@ -8,6 +8,7 @@ import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.stream.StreamId;
@@ -306,6 +307,11 @@ public final class TableControl {
         if (change.attribute().isEmpty() || change.attribute().length() > MAX_ATTRIBUTE_LENGTH) {
             throw StoreException.validation(
                     "The attribute of a time to live has 1 to " + MAX_ATTRIBUTE_LENGTH + " characters");
+        }
+        if (change.isEnabled()
+                && GatedTables.isMaterialized(describe(change.table()).definition())) {
+            throw StoreException.validation("The table " + change.table()
+                    + " is a materialized view, whose rows do not expire; leave the old rows out in its query");
         }
         changes.make(new CatalogCommand.SwitchTimeToLive(
                 change.table(), change.attribute(), change.isEnabled(), clock.millis()));

@@ -27,7 +27,9 @@ public final class BindingRefusals {
     public static QueryException at(QueryException refusal, Position position) {
         return !refusal.position().equals(Position.NONE)
                 ? refusal
-                : new QueryException(refusal.code(), refusal.getMessage(), position)
+                : (refusal.isDenial()
+                                ? QueryException.of(refusal.code(), refusal.getMessage(), position, refusal.getCause())
+                                : new QueryException(refusal.code(), refusal.getMessage(), position))
                         .inPostgresql(refusal.postgresqlState());
     }
 

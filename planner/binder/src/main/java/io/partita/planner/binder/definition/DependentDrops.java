@@ -48,11 +48,9 @@ public record DependentDrops(Binding binding, boolean cascades, Position positio
                 .toList();
     }
 
-    /** The table goes first, because only that step can be refused, and a query without its table does not count. */
+    /** The query of a materialized view goes with its table. */
     static Plan.Defining ofMaterialized(String view) {
-        return new Plan.InOrder(List.of(
-                new Plan.DroppingTable(StoredNames.of(view), true, Statement.Dependents.IGNORE, List.of()),
-                new Plan.DroppingView(view, true)));
+        return new Plan.DroppingTable(StoredNames.of(view), true, Statement.Dependents.IGNORE, List.of());
     }
 
     /** The steps before some tables are dropped together with their sequences. */

@@ -1,5 +1,7 @@
 package io.partita.planner.binder.definition;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -208,12 +210,17 @@ public final class MaterializedViewBinder {
     }
 
     private View queryOf(SqlTable table, Position position) {
+        String view = "the materialized view \"" + StoredNames.shown(table.name()) + '"';
         return catalog.queryOf(table)
-                .orElseThrow(() -> new QueryException(
-                        QueryErrorCode.WRONG_STATE,
-                        "the query of the materialized view \"" + StoredNames.shown(table.name())
-                                + "\" is gone, or this user may not read its tables; drop the view, and create it again",
-                        position));
+                .orElseThrow(() -> catalog.mayHideViews()
+                        ? QueryException.of(new StoreException(
+                                ErrorCode.ACCESS_DENIED,
+                                "this user may not read the tables of " + view
+                                        + "; allow dynamodb:DescribeTable and Scan on them"))
+                        : new QueryException(
+                                QueryErrorCode.WRONG_STATE,
+                                "the query of " + view + " is gone; drop the view, and create it again",
+                                position));
     }
 
     /** The plan of ALTER. The query gets the new names of the view and of its columns. */

@@ -28,6 +28,7 @@ import io.partita.planner.values.type.CatalogForm;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,6 +196,13 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 && place == 1
                 && !(value instanceof Scalar.Constant constant && !DialectOperand.namesZone(constant.value()))) {
             return DialectOperand.TEMPLATE.of(value);
+        } else if (name.equals("TO_HEX")
+                && binding.has(Meaning.TYPED_NUMBERS)
+                && new ScalarTypes(scope).forms().of(value).equals(ValueForm.BIGINT)) {
+            // A small negative number would get the 32 bits of an INTEGER.
+            Scalar modulus =
+                    new Scalar.Constant(AttributeValue.of(BigDecimal.valueOf(2).pow(Long.SIZE)));
+            return ScalarFunctions.REMAINDER.of(ScalarFunctions.PLUS.of(value, modulus), modulus);
         } else if (name.equals("ARRAY_JOIN") && place == 0) {
             return joined(value);
         } else if (SEE_PADDING.contains(name)) {

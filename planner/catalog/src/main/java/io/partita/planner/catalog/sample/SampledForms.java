@@ -7,11 +7,9 @@ import io.partita.engine.api.item.Item;
 import io.partita.planner.values.expression.TimeKeys;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.ExampleForm;
+import io.partita.planner.values.form.LooseTimes;
 import io.partita.planner.values.form.TimeForm;
-import io.partita.planner.values.text.TemporalParser;
 import io.partita.planner.values.type.ValueJson;
-import java.time.DateTimeException;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The forms in which an application stores times and JSON, as some of its items show them. Immutable. */
@@ -44,9 +43,6 @@ public final class SampledForms {
     private static final Pattern RARE = Pattern.compile(
             "\\.0{3}$|\\.0{6}(Z|\\+00:00)?$|\\.\\d{6,}0(?!\\d)|\\.\\d{3}\\+00|:\\d\\d\\+0000$|\\+00$| UTC$|^.{16}[-+]\\d| [-+]\\d+$");
 
-    /** What begins as a date does, and is more than a date with all its digits. */
-    private static final Pattern LOOSE = Pattern.compile("(?!\\d{4}-\\d\\d-\\d\\d$)\\s*\\d{4}[-/]\\d\\d?[-/]\\d");
-
     /** Each attribute with the forms in which one of its fractions of a second ends in a zero. */
     private final Set<Map.Entry<String, AttributeValue>> padded = new HashSet<>();
 
@@ -54,7 +50,10 @@ public final class SampledForms {
     private final Map<String, Set<StringValue>> spellings = new HashMap<>();
     private final Set<String> withJson = new HashSet<>();
     private final Set<String> withOffsets = new HashSet<>();
-    private final Set<String> unsorted = new HashSet<>();
+
+    /** The examples of the {@link LooseTimes} of each attribute that has some. */
+    private final Map<String, Set<StringValue>> unsorted = new HashMap<>();
+
     private final Set<String> withoutTimes = new HashSet<>();
 
     public SampledForms(List<Item> items) {
@@ -70,11 +69,9 @@ public final class SampledForms {
                     padded.add(Map.entry(name, form));
                 }
             }
-            if (form == null
-                    && value instanceof StringValue time
-                    && !unsorted.contains(name)
-                    && isLooseTime(time.value())) {
-                unsorted.add(name);
+            StringValue loose = form == null && value instanceof StringValue text ? LooseTimes.exampleOf(text) : null;
+            if (loose != null) {
+                unsorted.computeIfAbsent(name, none -> new LinkedHashSet<>()).add(loose);
             }
             if (value instanceof StringValue time
                     && TimeKeys.hasSeconds(time.value())
@@ -92,7 +89,7 @@ public final class SampledForms {
             }
         }));
         values.forEach((name, count) -> {
-            if (count > 0 && !spellings.containsKey(name) && !unsorted.contains(name)) {
+            if (count > 0 && !spellings.containsKey(name) && !unsorted.containsKey(name)) {
                 withoutTimes.add(name);
             }
         });
@@ -109,14 +106,6 @@ public final class SampledForms {
                     .findFirst()
                     .ifPresent(alike -> examples.put(name, usual(alike)));
         });
-    }
-
-    private static boolean isLooseTime(String text) {
-        try {
-            return LOOSE.matcher(text).lookingAt() && !(TemporalParser.parse(text) instanceof LocalTime);
-        } catch (DateTimeException noTime) {
-            return false;
-        }
     }
 
     /** The most frequent number of digits, and of two such the larger one. */
@@ -151,11 +140,14 @@ public final class SampledForms {
                         : FRACTION.matcher(form.value()).replaceFirst(""))
                 .distinct()
                 .count();
+        Set<StringValue> loose = unsorted.getOrDefault(attribute, Set.of());
         return count < 2
+                        && loose.isEmpty()
                         && examples.containsKey(attribute)
                         && forms.stream().allMatch(form -> TimeKeys.hasSeconds(form.value()))
                 ? List.of()
-                : forms.stream().map(form -> ofKey(attribute, form)).toList();
+                : Stream.concat(forms.stream().map(form -> ofKey(attribute, form)), loose.stream())
+                        .toList();
     }
 
     private StringValue ofKey(String attribute, StringValue form) {
@@ -173,7 +165,7 @@ public final class SampledForms {
      */
     public boolean sortsWrongly(String key, @Nullable AttributeValue form) {
         return form instanceof StringValue time
-                && (unsorted.contains(key)
+                && (unsorted.containsKey(key)
                         || spellings.getOrDefault(key, Set.of()).stream()
                                 .anyMatch(stored -> !TimeForm.sortAlike(stored, time)));
     }
@@ -192,7 +184,7 @@ public final class SampledForms {
     public record OddTimes(Set<String> withOffsets, Set<String> unsorted) {}
 
     public OddTimes oddTimes() {
-        return new OddTimes(Collections.unmodifiableSet(withOffsets), Collections.unmodifiableSet(unsorted));
+        return new OddTimes(Collections.unmodifiableSet(withOffsets), Collections.unmodifiableSet(unsorted.keySet()));
     }
 
     /** Whether any value of an attribute is JSON text. */

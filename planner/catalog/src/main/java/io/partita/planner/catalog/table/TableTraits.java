@@ -1,6 +1,7 @@
 package io.partita.planner.catalog.table;
 
 import io.partita.engine.api.gate.ForeignTimes;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -66,7 +67,7 @@ public final class TableTraits {
     public static final String WRITERS_TAG = "partita.writers";
 
     /** Marks the table of a materialized view with the name of that view. So a copy that is restored under another name is an ordinary table. */
-    public static final String MATERIALIZED_TAG = "partita.materialized";
+    public static final String MATERIALIZED_TAG = GatedTables.MATERIALIZED_OPTION;
 
     /** Marks such a table from WITH NO DATA until the next refresh. */
     public static final String UNPOPULATED_TAG = "partita.unpopulated";

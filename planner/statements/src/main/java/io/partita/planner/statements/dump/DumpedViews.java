@@ -33,6 +33,9 @@ final class DumpedViews {
     private final Set<String> visited = new HashSet<>();
     private final List<String> statements = new ArrayList<>();
 
+    /** They come last, because the present rows of the tables may fail one. */
+    private final List<String> refreshes = new ArrayList<>();
+
     private DumpedViews(
             SqlCatalog catalog, Function<SqlTable, DumpedTable> tables, boolean hasRows, Consumer<String> warnings) {
         this.tables = tables;
@@ -46,6 +49,7 @@ final class DumpedViews {
             SqlCatalog catalog, Function<SqlTable, DumpedTable> tables, boolean hasRows, Consumer<String> warnings) {
         DumpedViews dumped = new DumpedViews(catalog, tables, hasRows, warnings);
         dumped.views.forEach(dumped::add);
+        dumped.statements.addAll(dumped.refreshes);
         return dumped.statements;
     }
 
@@ -81,7 +85,7 @@ final class DumpedViews {
         statements.addAll(dumped.creation());
         statements.addAll(dumped.lateIndexes());
         if (hasRows && !table.isUnpopulated() && Collections.disjoint(used, unpopulated)) {
-            statements.add("REFRESH MATERIALIZED VIEW " + RuleText.ofName(StoredNames.shown(table.name())));
+            refreshes.add("REFRESH MATERIALIZED VIEW " + RuleText.ofName(StoredNames.shown(table.name())));
         } else {
             unpopulated.add(SchemaObject.table(table.name()));
         }

@@ -25,7 +25,7 @@ public final class SpelledTimes {
             .map(date -> Pattern.compile(date + TIME, Pattern.CASE_INSENSITIVE))
             .toList();
     private static final Pattern LOCAL_WITH_OFFSET =
-            Pattern.compile("([\\d-]{10} |[\\dT -]{0,11}\\d\\d:[\\d:.]{2,15} ?)(?:Z|[+-][\\d:]{2,8})");
+            Pattern.compile("( *[\\d/-]{8,10} |[\\dTt /-]{0,20}\\d:[\\d:.]{2,40} *)(?:[Zz]|[+-][\\d:]{1,8}) *");
     private static final List<String> DAYS = List.of("yesterday", "today", "tomorrow");
 
     private SpelledTimes() {}

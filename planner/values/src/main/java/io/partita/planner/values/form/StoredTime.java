@@ -95,13 +95,23 @@ public record StoredTime(List<AttributeValue> forms, Role role, boolean isInText
                 : TimeForm.exampleOf(value);
     }
 
-    /** Whether a value lies between the bounds that are made for its time in some forms. */
+    /** Whether a value lies between the bounds that are made for its time in some forms, and a lookup of that time finds it. */
     public static boolean isIn(List<AttributeValue> forms, AttributeValue value) {
         AttributeValue own = formOf(value);
         return own != null
                 && forms.stream()
                         .map(StoredTime::formOf)
-                        .anyMatch(form -> layout(own).equals(layout(form)));
+                        .anyMatch(form -> layout(own).equals(layout(form)))
+                && (own.equals(DATE) || !(value instanceof StringValue) || isLookedUp(forms, value));
+    }
+
+    private static boolean isLookedUp(List<AttributeValue> forms, AttributeValue text) {
+        Arguments inUtc = new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC);
+        return TimeValues.comparable(text, SqlType.TIMESTAMP, inUtc) instanceof StringValue clock
+                && forms.stream()
+                        .anyMatch(form -> new StoredTime(List.of(form), Role.EXACT, false)
+                                .of(clock.value(), inUtc)
+                                .equals(text));
     }
 
     /** What forms have in common that differ only in their digits after the second. */

@@ -211,9 +211,13 @@ public final class TimeForm {
     public static List<AttributeValue> inOtherForms(StringValue time, List<StringValue> examples, Arguments arguments) {
         return examples.stream()
                 .filter(any -> isTime(time))
-                .map(example -> {
+                .<AttributeValue>flatMap(example -> {
+                    if (exampleOf(example) == null) {
+                        return LooseTimes.spellings(time, example, arguments);
+                    }
                     AttributeValue other = likeExample(time, example, false, "", arguments);
-                    return TimeKeys.hasSeconds(example.value()) ? other : withoutSeconds((StringValue) other);
+                    return Stream.of(
+                            TimeKeys.hasSeconds(example.value()) ? other : withoutSeconds((StringValue) other));
                 })
                 .filter(other -> !other.equals(time))
                 .distinct()

@@ -12,6 +12,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.catalog.ViewTable;
 import io.partita.planner.catalog.column.IdentityColumn;
 import io.partita.planner.catalog.dependency.Dependencies;
 import io.partita.planner.catalog.table.SchemaObject;
@@ -142,6 +143,8 @@ final class TableLifecycle {
         List<String> owned = catalog.hasTable(plan.table())
                 ? catalog.table(plan.table()).rules().sequences()
                 : List.of();
+        boolean isMaterialized =
+                catalog.hasTable(plan.table()) && catalog.table(plan.table()).isMaterialized();
         DependentViews views = dependentViews();
         views.admit(plan);
         try {
@@ -159,9 +162,25 @@ final class TableLifecycle {
             catalog.invalidate(plan.table());
         }
         catalog.discardSamples(plan.table());
+        if (isMaterialized) {
+            dropQuery(StoredNames.shown(plan.table()));
+        }
         owned.forEach(this::dropDisowned);
         if (sequence != null && !isOfSource && !isShared(sequence)) {
             dropDisowned(sequence);
+        }
+    }
+
+    /** A query without its table does not count, so a user who may drop the table needs no further right. */
+    private void dropQuery(String view) {
+        try {
+            ViewTable.delete(store, view);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+        } finally {
+            catalog.invalidate(view);
         }
     }
 

@@ -28,6 +28,11 @@ final class PrintedValuesTest {
         1                   ; (SELECT COUNT(*) FROM (SELECT c FROM t UNION SELECT 'x  '::text) s)
         2                   ; (SELECT COUNT(*) FROM (SELECT 'x  '::text UNION SELECT c FROM t) s)
         1                   ; (SELECT COUNT(DISTINCT v) FROM (VALUES (''::char(4)), ('')) s (v))
+        ffffffffffffffff    ; to_hex(-id::bigint)
+        ffffffff            ; to_hex(-id)
+        1997-02-10 17:32:01 ; '1997/02/10 17:32:01-0800'::timestamp::text
+        1997-02-10          ; '1997/2/10 17:32-08'::date::text
+        2024-01-01 09:00:00 ; '2024-1-1 9:00 +2'::timestamp::text
         x|                  ; COALESCE(NULL::char(4), 'x  ') || '|'
         |                   ; COALESCE(''::char(4), 'x') || '|'
         """)

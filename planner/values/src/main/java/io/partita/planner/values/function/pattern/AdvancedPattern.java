@@ -6,8 +6,8 @@ import io.partita.planner.values.error.QueryException;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,7 +90,7 @@ public final class AdvancedPattern {
 
     private Function<StoppableText, Search> compile() {
         boolean backtracks = tokens.stream().anyMatch(BACKTRACKING.asMatchPredicate());
-        boolean isShortest = preference(tokens.iterator()) == Preference.SHORTEST;
+        boolean isShortest = preference(tokens.listIterator()) == Preference.SHORTEST;
         String written = translated(backtracks, false);
         String whole = translated(backtracks, isShortest);
         if (backtracks) {
@@ -146,7 +146,7 @@ public final class AdvancedPattern {
     }
 
     /** Reads an expression up to its closing parenthesis. Its first part with a preference decides, unless it has alternatives. */
-    private static Preference preference(Iterator<String> rest) {
+    private Preference preference(ListIterator<String> rest) {
         Preference first = Preference.NONE;
         Preference ofAtom = Preference.NONE;
         boolean hasAlternatives = false;
@@ -154,7 +154,17 @@ public final class AdvancedPattern {
             String token = rest.next();
             if (QUANTIFIER.matcher(token).matches()) {
                 boolean isFixed = token.startsWith("{") && !token.contains(",");
-                ofAtom = isFixed ? ofAtom : isLazy(token) ? Preference.SHORTEST : Preference.LONGEST;
+                Preference own = isFixed ? ofAtom : isLazy(token) ? Preference.SHORTEST : Preference.LONGEST;
+                if (token.startsWith("{1,1}")
+                        && ofAtom != Preference.NONE
+                        && ofAtom != own
+                        && tokens.lastIndexOf("(") >= rest.nextIndex()) {
+                    throw new QueryException(
+                            QueryErrorCode.NOT_SUPPORTED,
+                            token
+                                    + " cannot turn the greediness of one group among others; change the quantifiers within that group");
+                }
+                ofAtom = own;
                 continue;
             } else if (token.equals(")")) {
                 break;

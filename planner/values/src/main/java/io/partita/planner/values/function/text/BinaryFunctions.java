@@ -10,6 +10,7 @@ import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.function.declaration.NamedFunction;
 import io.partita.planner.values.function.declaration.Theme;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -179,7 +180,11 @@ public final class BinaryFunctions {
     /** A negative number is a two's complement of 32 bits if it fits, and else of 64. */
     static String hexOf(BigDecimal number) {
         try {
-            long whole = number.longValueExact();
+            BigInteger exact = number.toBigIntegerExact();
+            if (exact.signum() > 0 && exact.bitLength() == Long.SIZE) {
+                return exact.toString(16);
+            }
+            long whole = exact.longValueExact();
             return whole == (int) whole ? Integer.toHexString((int) whole) : Long.toHexString(whole);
         } catch (ArithmeticException noLong) {
             throw QueryException.of(

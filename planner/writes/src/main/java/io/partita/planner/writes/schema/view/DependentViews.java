@@ -53,7 +53,8 @@ public final class DependentViews {
         if (plan.dependents() == Dependents.RESTRICT && !readers.isEmpty()) {
             throw new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
-                    readers.get(0).words() + " reads the table \"" + plan.table() + "\"; CASCADE drops its views too");
+                    readers.get(readers.size() - 1).words() + " reads the table \"" + plan.table()
+                            + "\"; CASCADE drops its views too");
         }
         readers.forEach(view -> doomed.put(view.name(), view));
     }
@@ -101,8 +102,9 @@ public final class DependentViews {
                         && catalog.exactly(view) instanceof SqlTable table
                         && table.isMaterialized()) {
                     dropTable.accept(table.name());
+                } else {
+                    ViewTable.delete(store, view);
                 }
-                ViewTable.delete(store, view);
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.ACCESS_DENIED) {
                     throw failure;
