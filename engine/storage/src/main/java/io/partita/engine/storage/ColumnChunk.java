@@ -9,7 +9,9 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ItemSize;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -35,30 +37,18 @@ final class ColumnChunk {
     final Map<Path, PackedColumn> columns;
 
     private ColumnChunk(
-            byte[] from, byte[] to, List<byte[]> keys, List<Item> items, ChunkShape shape, Predicate<Path> further) {
-        long[] each = items.stream().mapToLong(Item::sizeBytes).toArray();
+            byte[] from, byte[] to, List<byte[]> keys, long[] sizes, int generation, Map<Path, PackedColumn> columns) {
         this.from = from;
         this.to = to;
         this.keys = new ChunkKeys(keys);
-        this.sizes = new PackedCodes(each);
-        this.itemBytes = LongStream.of(each).sum();
-        this.generation = shape.generation();
-        this.columns = new HashMap<>();
-        List<Path> paths = Stream.concat(
-                        shape.paths().stream(), shortAttributes(items).filter(further))
-                .distinct()
-                .limit(ItemShape.MAX_NAMES)
-                .toList();
-        List<EncodedValues> values = EncodedValues.of(items, paths);
-        for (int i = 0; i < values.size(); i++) {
-            columns.put(paths.get(i), PackedColumn.of(values.get(i)));
-        }
+        this.sizes = new PackedCodes(sizes);
+        this.itemBytes = LongStream.of(sizes).sum();
+        this.generation = generation;
+        this.columns = columns;
     }
 
-    private static Stream<Path> shortAttributes(List<Item> items) {
-        return items.stream()
-                .limit(1)
-                .flatMap(item -> item.attributes().entrySet().stream())
+    private static Stream<Path> shortAttributes(Item item) {
+        return item.attributes().entrySet().stream()
                 .filter(attribute -> ItemSize.of(attribute.getValue()) <= SHORT_BYTES)
                 .map(attribute -> Path.of(attribute.getKey()))
                 .limit(MOST_FURTHER);
@@ -71,20 +61,40 @@ final class ColumnChunk {
      */
     static ColumnChunk read(OrderedReads state, byte[] from, byte[] to, ChunkShape shape, Predicate<Path> further) {
         List<byte[]> keys = new ArrayList<>();
-        List<Item> items = new ArrayList<>();
-        long bytes = 0;
+        long[] sizes = new long[RowBatch.ROWS];
         try (OrderedStore.Entries entries = state.range(from, to, false)) {
-            while (entries.next()) {
-                if (items.size() == RowBatch.ROWS || bytes >= MOST_BYTES) {
-                    return new ColumnChunk(from, entries.key(), keys, items, shape, further);
-                }
+            boolean hasMore = entries.next();
+            List<Path> paths = Stream.concat(
+                            shape.paths().stream(),
+                            hasMore
+                                    ? shortAttributes(shape.item(entries.value()))
+                                            .filter(further)
+                                    : Stream.empty())
+                    .distinct()
+                    .limit(ItemShape.MAX_NAMES)
+                    .toList();
+            EncodedValues.OfPaths values = new EncodedValues.OfPaths(paths, RowBatch.ROWS);
+            for (long bytes = 0;
+                    hasMore && keys.size() < RowBatch.ROWS && bytes < MOST_BYTES;
+                    hasMore = entries.next()) {
                 byte[] stored = entries.value();
+                Item item = shape.item(stored);
                 bytes += stored.length;
+                sizes[keys.size()] = item.sizeBytes();
                 keys.add(entries.key());
-                items.add(shape.item(stored));
+                values.add(item);
             }
+            Map<Path, PackedColumn> columns = new HashMap<>();
+            Iterator<EncodedValues> built = values.build().iterator();
+            paths.forEach(path -> columns.put(path, PackedColumn.of(built.next())));
+            return new ColumnChunk(
+                    from,
+                    hasMore ? entries.key() : to,
+                    keys,
+                    Arrays.copyOf(sizes, keys.size()),
+                    shape.generation(),
+                    columns);
         }
-        return new ColumnChunk(from, to, keys, items, shape, further);
     }
 
     /** Takes the other columns of a chunk of the same items, before any other thread sees this one. */

@@ -8,7 +8,6 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +54,7 @@ public final class PackedColumn implements ValueSource {
         column = column == null ? ofTimes(values) : column;
         column = column == null ? ofWords(values) : column;
         return column == null
-                ? new PackedColumn(values, codes(values, row -> row), new ByteCoding(values), values.heapBytes())
+                ? new PackedColumn(values, rows(values), new ByteCoding(values), values.heapBytes())
                 : column;
     }
 
@@ -73,12 +72,11 @@ public final class PackedColumn implements ValueSource {
         return new PackedColumn(EncodedValues.of(List.of()), codes, coding, 0);
     }
 
-    private static long[] codes(EncodedValues values, IntToLongFunction ofKnown) {
+    /** The codes of NULL and MISSING, and for each other value the number of its row. */
+    private static long[] rows(EncodedValues values) {
         long[] codes = new long[values.size()];
         for (int row = 0; row < codes.length; row++) {
-            codes[row] = values.length(row) == 0
-                    ? ValueVector.MISSING
-                    : values.isNull(row) ? ValueVector.NULL : ofKnown.applyAsLong(row);
+            codes[row] = values.length(row) == 0 ? ValueVector.MISSING : values.isNull(row) ? ValueVector.NULL : row;
         }
         return codes;
     }
@@ -102,10 +100,14 @@ public final class PackedColumn implements ValueSource {
             return null;
         }
         NumberCoding coding = new NumberCoding(scale);
-        long[] codes = codes(values, row -> {
-            long digits = values.digits(row);
-            return digits == EncodedValues.NO_DIGITS ? ValueVector.OTHER : coding.code(digits, values.scale(row));
-        });
+        long[] codes = rows(values);
+        for (int row = 0; row < codes.length; row++) {
+            if (codes[row] == row) {
+                long digits = values.digits(row);
+                codes[row] =
+                        digits == EncodedValues.NO_DIGITS ? ValueVector.OTHER : coding.code(digits, values.scale(row));
+            }
+        }
         return suits(codes) ? new PackedColumn(values, codes, coding, 0) : null;
     }
 
@@ -138,7 +140,13 @@ public final class PackedColumn implements ValueSource {
     }
 
     private static long[] times(EncodedValues values, TimeCoding coding) {
-        return codes(values, row -> values.isText(row) ? time(values, row, coding) : ValueVector.OTHER);
+        long[] codes = rows(values);
+        for (int row = 0; row < codes.length; row++) {
+            if (codes[row] == row) {
+                codes[row] = values.isText(row) ? time(values, row, coding) : ValueVector.OTHER;
+            }
+        }
+        return codes;
     }
 
     private static long time(EncodedValues values, int row, TimeCoding coding) {
@@ -147,7 +155,7 @@ public final class PackedColumn implements ValueSource {
 
     private static @Nullable PackedColumn ofWords(EncodedValues values) {
         ByteCoding stored = new ByteCoding(values);
-        long[] codes = codes(values, row -> row);
+        long[] codes = rows(values);
         int width = Math.max(1, stored.keyWidth());
         if (values.longest() > width * Long.BYTES) {
             return null;
@@ -174,8 +182,12 @@ public final class PackedColumn implements ValueSource {
             }
         }
         if (Stream.of(words).allMatch(word -> word instanceof BooleanValue || word == NullValue.NULL)) {
-            return new PackedColumn(
-                    values, codes(values, row -> WordCoding.TRUTH.code(words[(int) codes[row]])), WordCoding.TRUTH, 0);
+            Arrays.setAll(
+                    codes,
+                    row -> ValueVector.isCode(codes[row])
+                            ? WordCoding.TRUTH.code(words[(int) codes[row]])
+                            : codes[row]);
+            return new PackedColumn(values, codes, WordCoding.TRUTH, 0);
         }
         return new PackedColumn(values, codes, new WordCoding(List.of(words)), bytes);
     }

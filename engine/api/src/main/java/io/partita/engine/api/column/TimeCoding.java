@@ -36,6 +36,9 @@ public record TimeCoding(char separator, int leastDigits, int mostDigits, String
 
     private static final long LAST_DAY = LocalDate.of(9998, 12, 31).toEpochDay();
 
+    /** What {@link #day} counts up to the first of January 1970. */
+    private static final int DAYS_BEFORE_EPOCH = 865_566;
+
     /** Codes stay below this in magnitude, so that two of them can be subtracted. */
     private static final long BOUND = 4 * NumberCoding.BOUND;
 
@@ -136,9 +139,21 @@ public record TimeCoding(char separator, int leastDigits, int mostDigits, String
         int year = number(text, from, 4);
         int month = field(text, from + 4, '-', 12);
         int day = field(text, from + 7, '-', 31);
-        return year < 0 || month < 1 || day < 1 || day > Month.of(month).length(Year.isLeap(year))
-                ? ValueVector.OTHER
-                : LocalDate.of(year, month, day).toEpochDay();
+        if (year < 0
+                || month < 1
+                || day < 1
+                || (day > 28 && day > Month.of(month).length(Year.isLeap(year)))) {
+            return ValueVector.OTHER;
+        }
+        // Years that begin in March end with their leap day. One more cycle of 400 years keeps them positive.
+        int years = year + 400 - (month <= 2 ? 1 : 0);
+        return 365 * years
+                + years / 4
+                - years / 100
+                + years / 400
+                + (153 * ((month + 9) % 12) + 2) / 5
+                + day
+                - DAYS_BEFORE_EPOCH;
     }
 
     /** Returns a negative number for a text of another spelling. */

@@ -2,6 +2,9 @@ package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.ItemSize;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 
@@ -9,6 +12,8 @@ import java.util.List;
 public final class ByteWriter {
     /** The most that a length takes. */
     private static final int LENGTH_BYTES = 5;
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private byte[] bytes;
     private int length;
@@ -53,6 +58,17 @@ public final class ByteWriter {
         reserve(to - from);
         System.arraycopy(source, from, bytes, length, to - from);
         length += to - from;
+    }
+
+    /** The same for a few bytes, which two words copy faster than a call does. */
+    void copyFew(byte[] source, int from, int count) {
+        if (count > 2 * Long.BYTES || from + 2 * Long.BYTES > source.length || length + 2 * Long.BYTES > bytes.length) {
+            copy(source, from, from + count);
+        } else {
+            WORDS.set(bytes, length, (long) WORDS.get(source, from));
+            WORDS.set(bytes, length + Long.BYTES, (long) WORDS.get(source, from + Long.BYTES));
+            length += count;
+        }
     }
 
     /** Several byte arrays: their number, and each as {@link #writeBytes} does. */

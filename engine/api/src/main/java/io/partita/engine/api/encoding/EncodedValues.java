@@ -10,6 +10,7 @@ import io.partita.engine.api.item.Numbers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ public final class EncodedValues {
         }
 
         void add(byte[] item, int from, int length) {
-            writer.copy(item, length == 0 ? 0 : from, length == 0 ? 0 : from + length);
+            writer.copyFew(item, length == 0 ? 0 : from, length);
             endValue();
         }
 
@@ -64,7 +65,10 @@ public final class EncodedValues {
 
         EncodedValues build() {
             writer.copy(MARGIN, 0, MARGIN.length);
-            return new EncodedValues(writer.toByteArray(), starts, longest);
+            return new EncodedValues(
+                    writer.toByteArray(),
+                    size + 1 == starts.length ? starts : Arrays.copyOf(starts, size + 1),
+                    longest);
         }
     }
 
@@ -85,18 +89,30 @@ public final class EncodedValues {
         return builder.build();
     }
 
-    /** For each of some paths its values in some items. It decodes no top-level value. */
-    public static List<EncodedValues> of(List<Item> items, List<Path> paths) {
-        List<Path> attributes = paths.stream().filter(Path::isTopLevel).toList();
-        ItemShape shape = new Projection(attributes, false).shape();
-        int[] places = paths.stream()
-                .mapToInt(path -> shape != null && path.isTopLevel() ? shape.placeOf(path.attribute()) : -1)
-                .toArray();
-        Builder[] columns =
-                paths.stream().map(path -> new Builder(items.size())).toArray(Builder[]::new);
-        int[] starts = new int[attributes.size()];
-        int[] lengths = new int[attributes.size()];
-        for (Item item : items) {
+    /** Collects the values of some paths item by item, while each item is still in the processor's cache. It decodes no top-level value. */
+    public static final class OfPaths {
+        private final List<Path> paths;
+        private final @Nullable ItemShape shape;
+        private final int[] places;
+        private final Builder[] columns;
+        private final int[] starts;
+        private final int[] lengths;
+
+        /** Has room for so many items. */
+        public OfPaths(List<Path> paths, int items) {
+            List<Path> attributes = paths.stream().filter(Path::isTopLevel).toList();
+            ItemShape named = new Projection(attributes, false).shape();
+            this.paths = paths;
+            this.shape = named;
+            this.places = paths.stream()
+                    .mapToInt(path -> named != null && path.isTopLevel() ? named.placeOf(path.attribute()) : -1)
+                    .toArray();
+            this.columns = paths.stream().map(path -> new Builder(items)).toArray(Builder[]::new);
+            this.starts = new int[attributes.size()];
+            this.lengths = new int[attributes.size()];
+        }
+
+        public void add(Item item) {
             byte[] stored = shape != null && item instanceof EncodedItem encoded
                     ? encoded.locate(shape, starts, lengths)
                     : null;
@@ -108,7 +124,18 @@ public final class EncodedValues {
                 }
             }
         }
-        return Stream.of(columns).map(Builder::build).toList();
+
+        /** The values of each path. */
+        public List<EncodedValues> build() {
+            return Stream.of(columns).map(Builder::build).toList();
+        }
+    }
+
+    /** For each of some paths its values in some items. */
+    public static List<EncodedValues> of(List<Item> items, List<Path> paths) {
+        OfPaths values = new OfPaths(paths, items.size());
+        items.forEach(values::add);
+        return values.build();
     }
 
     public int size() {
