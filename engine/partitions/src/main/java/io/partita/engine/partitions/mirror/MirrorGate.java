@@ -97,14 +97,16 @@ final class MirrorGate {
     /** Waits briefly until a table may be read, and returns its state if it is a mirror. */
     @Nullable
     MirrorState await(String name) {
-        return await(name, state -> state.obstacle(engine.host().now()));
+        return isOrdinary(name)
+                ? null
+                : await(name, state -> state.obstacle(engine.host().now()));
     }
 
     /** @param obstacles gives the reason to wait, or null */
     @Nullable
     MirrorState await(String name, Function<MirrorState, @Nullable String> obstacles) {
         MirrorState state = state(name, TRUST);
-        for (long looks = PATIENCE.dividedBy(BETWEEN_LOOKS); state != null; looks--) {
+        for (long looks = PATIENCE.toNanos() / BETWEEN_LOOKS.toNanos(); state != null; looks--) {
             String obstacle = obstacles.apply(state);
             if (obstacle == null) {
                 break;
