@@ -34,6 +34,9 @@ public record TableSchema(
      */
     public static final String MOVING = "partita.moving";
 
+    /** The option of a mirror. As for {@link #MOVING}, its value is the time at which the table was created. */
+    public static final String MIRROR = "partita.mirror";
+
     /** The option that says which range of numbers the identity column of a global table has in this region. */
     public static final String IDENTITY_RANGE = "partita.identity_range";
 

@@ -14,6 +14,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.index.HiddenKeys;
@@ -22,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,8 @@ final class MirrorTable {
             record.created = Collections.max(
                     List.of(engine.host().now().truncatedTo(ChronoUnit.MILLIS), record.created.plusMillis(1)));
             record.restart();
-            engine.create(definition, record.created);
+            Map<String, String> mark = Map.of(TableSchema.MIRROR, Long.toString(record.created.toEpochMilli()));
+            engine.create(definition.withSchema(TableSchema.EMPTY.withOptions(mark)), record.created);
         }
         MirrorTable opened = new MirrorTable(store, record, source);
         if (!opened.table.created().equals(record.created)) {

@@ -14,12 +14,14 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.load.job.HostThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,6 +144,7 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
         while (gate.await(table, state -> isWhole.test(state) ? null : incomplete(state)) != null) {
             Item item = Objects.requireNonNull(MirrorRecord.read(store, table, null));
             if (isWhole.test(MirrorState.of(item)) && wrote(MirrorRecord.detaching(item))) {
+                unmark(store.describeTable(table));
                 if (!MirrorRecord.expiryOf(item).isEmpty()) {
                     TableDescription unused = store.updateTable(
                             new TableUpdate.SwitchTimeToLive(table, MirrorRecord.expiryOf(item), true));
@@ -149,6 +152,19 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
             }
             MirrorState unused = gate.state(table, Duration.ZERO);
         }
+    }
+
+    private void unmark(TableDescription table) {
+        String name = table.definition().name();
+        TableSchema schema = table.definition().schema();
+        Map<String, String> options = new HashMap<>(schema.options());
+        options.remove(TableSchema.MIRROR);
+        TableDescription unused = store.updateTable(new TableUpdate.Alter(
+                name,
+                name,
+                schema.withOptions(options),
+                null,
+                table.schemaStatus().version()));
     }
 
     private static String incomplete(MirrorState state) {

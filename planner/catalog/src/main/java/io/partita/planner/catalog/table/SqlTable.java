@@ -11,6 +11,7 @@ import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.catalog.constraint.PendingChange;
 import io.partita.planner.catalog.constraint.RowRules;
@@ -230,6 +231,14 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
     public boolean isSqlTable() {
         return TableTraits.isSqlTable(description.definition());
+    }
+
+    /** Whether reports are an ordinary use of it. That holds for a SQL table and for a mirror, but not for the table of an application. */
+    public boolean expectsScans() {
+        String mirrored = definition().tags().get(TableSchema.MIRROR);
+        return isSqlTable()
+                || (mirrored != null
+                        && mirrored.equals(Long.toString(description.created().toEpochMilli())));
     }
 
     /** The origin of the values of its columns. */

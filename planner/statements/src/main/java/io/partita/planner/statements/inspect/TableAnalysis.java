@@ -112,7 +112,7 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
                 options.maxReadUnits() > 0 ? Math.min(BUDGET_UNITS, options.maxReadUnits() - spent) : BUDGET_UNITS;
         if (!isOfAll
                 || TableTraits.scanPolicy(table.definition())
-                                .orElse(options.scanPolicy().on(table.isSqlTable()))
+                                .orElse(options.scanPolicy().on(table.expectsScans()))
                         != ScanPolicy.REJECT) {
             return budget;
         } else if (spent >= options.scanLimitUnits()) {

@@ -100,14 +100,14 @@ public record SessionOptions(
     public enum ScanPolicy {
         /** It is refused if it would cost more than the limit, and runs with a warning otherwise. */
         REJECT,
-        /** As REJECT for a document table. A scan of a SQL table runs, and warns above the limit. */
+        /** As REJECT for a document table. A scan of a SQL table or of a mirror runs, and warns above the limit. */
         AUTO,
         WARN,
         ALLOW;
 
         /** What this policy of a session means for a table. */
-        public ScanPolicy on(boolean isSqlTable) {
-            return this == AUTO && !isSqlTable ? REJECT : this;
+        public ScanPolicy on(boolean expectsScans) {
+            return this == AUTO && !expectsScans ? REJECT : this;
         }
     }
 

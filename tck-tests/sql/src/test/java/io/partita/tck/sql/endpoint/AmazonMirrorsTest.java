@@ -1,6 +1,7 @@
 package io.partita.tck.sql.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -13,6 +14,7 @@ import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.preservation.Answers;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -35,6 +37,32 @@ final class AmazonMirrorsTest {
 
     private final Set<String> allowed = new CopyOnWriteArraySet<>(ALLOWED);
     private final AtomicInteger scans = new AtomicInteger();
+
+    @Test
+    void aReportMayExceedTheLimitOfScansUntilTheMirrorIsDetached() throws Exception {
+        try (Connection source = DriverManager.getConnection(amazon.url())) {
+            Answers.run(
+                    source,
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
+                    "INSERT INTO app (pk, n, text) SELECT 'k' || g, g, REPEAT('x', 4000) FROM GENERATE_SERIES(1, 50) AS s (g)");
+        }
+        Properties properties = new Properties();
+        properties.putAll(Map.of("mirror", amazon.urlOfAnotherProcess(), "mirrorTables", "app"));
+        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?scanPolicy=auto&scanLimitUnits=1";
+        try (Connection mirror = DriverManager.getConnection(url, properties)) {
+            Eventually.holds(
+                    () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("following"));
+            Answers.run(mirror, "CREATE VIEW large AS SELECT pk, n FROM app WHERE n > 48");
+            assertThat(Answers.run(mirror, "SELECT SUM(n) FROM app")).isEqualTo("1275");
+            assertThat(Answers.run(mirror, "SELECT COUNT(*) FROM large a JOIN large b ON a.n < b.n"))
+                    .isEqualTo("1");
+            Answers.run(mirror, "ALTER TABLE app DETACH MIRROR");
+            assertThatThrownBy(() -> Answers.run(mirror, "SELECT SUM(n) FROM app"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            refusal -> assertThat(refusal.getSQLState()).isEqualTo("54P01"));
+        }
+    }
 
     @Test
     void itFillsAndFollowsAndSaysWhatIsDenied() throws Exception {

@@ -29,9 +29,9 @@ final class MaterializedRightsTest {
             assertThat(Answers.attempt(ann, "SELECT total FROM sums")).isEqualTo("7");
             assertThat(Answers.attempt(ann, "SELECT COUNT(definition) FROM pg_matviews"))
                     .isEqualTo("0");
-            assertThat(Answers.attempt(ann, "REFRESH MATERIALIZED VIEW sums")).startsWith("!42501");
+            assertThat(Answers.attempt(ann, "REFRESH MATERIALIZED VIEW sums")).startsWith("!28000");
             assertThat(Answers.attempt(ann, "CREATE MATERIALIZED VIEW own_sums AS SELECT amount FROM wages"))
-                    .startsWith("!42501");
+                    .startsWith("!28000");
             Answers.run(ann, "DROP MATERIALIZED VIEW sums");
             Answers.run(admin, "CREATE MATERIALIZED VIEW sums AS SELECT 1 AS one", "DROP TABLE wages");
         }

@@ -209,7 +209,7 @@ public final class LeafAccess {
             return counted ? units : UNCOUNTED_UNITS;
         }
         ScanPolicy own = source.hints().access().scanPolicy();
-        ScanPolicy policy = own == null ? options.scanPolicy().on(source.table().isSqlTable()) : own;
+        ScanPolicy policy = own == null ? options.scanPolicy().on(source.table().expectsScans()) : own;
         boolean refused = avoidsScans
                 || source.hints().isScanDenied()
                 || (policy == ScanPolicy.REJECT

@@ -93,7 +93,7 @@ public record ReadContext(
                 access.hints().scanPolicy(), options().scanPolicy());
         return policy == SessionOptions.ScanPolicy.AUTO
                 ? policy.on(access.path().targets().stream()
-                        .allMatch(target -> target.table().isSqlTable()))
+                        .allMatch(target -> target.table().expectsScans()))
                 : policy;
     }
 
