@@ -64,7 +64,7 @@ record MirrorRates(Settings settings, Report report, Path directory) {
                     if (items == settings.rows()) {
                         report.line(
                                 "  without the start, ten times the items take %.1f times as long",
-                                (fill - fills.getFirst()) / (fills.get(1) - fills.getFirst()));
+                                (fill - fills.get(0)) / (fills.get(1) - fills.get(0)));
                         follow(connection, mirror, table);
                     }
                 }
@@ -104,8 +104,8 @@ record MirrorRates(Settings settings, Report report, Path directory) {
 
     private void follow(Connection source, ServingProcess mirror, String table) throws Exception {
         report.heading("from the start of a write to its row in the mirror");
-        try (ExecutorService thread = Executors.newSingleThreadExecutor();
-                Connection reader = DriverManager.getConnection(mirror.url())) {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try (Connection reader = DriverManager.getConnection(mirror.url())) {
             long first = settings.rows();
             for (int seconds : List.of(WARM_SECONDS, SECONDS)) {
                 int batches = seconds * CHANGES_A_SECOND / BATCH;
@@ -123,6 +123,8 @@ record MirrorRates(Settings settings, Report report, Path directory) {
                         lag.microseconds(0.5) / 1000,
                         lag.microseconds(0.99) / 1000);
             }
+        } finally {
+            thread.shutdownNow();
         }
     }
 

@@ -38,7 +38,7 @@ final class IntellijCalls extends GridCalls {
         no(meta.getCatalogs().next());
         String schema = connection.getSchema();
         equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), "public");
-        equal(text(meta.getTableTypes()), "SYSTEM TABLE; TABLE; VIEW");
+        equal(text(meta.getTableTypes()), "MATERIALIZED VIEW; SYSTEM TABLE; TABLE; VIEW");
         yes(text(meta.getTables(null, schema, "%", null), "TABLE_NAME", "TABLE_TYPE")
                 .contains("people TABLE; things TABLE"));
         yes(text(meta.getColumns(null, schema, "%", "%"), "TABLE_NAME", "COLUMN_NAME")
