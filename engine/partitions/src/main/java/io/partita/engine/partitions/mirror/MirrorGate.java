@@ -35,6 +35,9 @@ final class MirrorGate {
     private final EngineParts engine;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
+    /** By mirror, when a read has last waited for it in vain. */
+    private final Map<String, Long> givenUp = new ConcurrentHashMap<>();
+
     /**
      * What was read of the table of a name.
      *
@@ -97,16 +100,32 @@ final class MirrorGate {
     /** Waits briefly until a table may be read, and returns its state if it is a mirror. */
     @Nullable
     MirrorState await(String name) {
-        return isOrdinary(name)
-                ? null
-                : await(name, state -> state.obstacle(engine.host().now()));
+        if (isOrdinary(name)) {
+            return null;
+        }
+        // A statement may take many samples before it reads, and is to wait only once.
+        Long last = givenUp.get(name);
+        boolean hasWaited = last != null && engine.host().nanoTime() - last < PATIENCE.toNanos();
+        try {
+            return await(name, state -> state.obstacle(engine.host().now()), hasWaited ? Duration.ZERO : PATIENCE);
+        } catch (StoreException failure) {
+            if (!hasWaited && failure.code() == ErrorCode.RESOURCE_IN_USE) {
+                givenUp.put(name, engine.host().nanoTime());
+            }
+            throw failure;
+        }
     }
 
     /** @param obstacles gives the reason to wait, or null */
     @Nullable
     MirrorState await(String name, Function<MirrorState, @Nullable String> obstacles) {
+        return await(name, obstacles, PATIENCE);
+    }
+
+    private @Nullable MirrorState await(
+            String name, Function<MirrorState, @Nullable String> obstacles, Duration patience) {
         MirrorState state = state(name, TRUST);
-        for (long looks = PATIENCE.toNanos() / BETWEEN_LOOKS.toNanos(); state != null; looks--) {
+        for (long looks = patience.toNanos() / BETWEEN_LOOKS.toNanos(); state != null; looks--) {
             String obstacle = obstacles.apply(state);
             if (obstacle == null) {
                 break;

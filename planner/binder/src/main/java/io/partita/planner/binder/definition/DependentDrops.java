@@ -21,18 +21,17 @@ import java.util.Map;
 
 /**
  * Plans what goes with a view, a type or a sequence that is dropped, or refuses the statement. An object of a document table leaves its
- * dependents behind, so each method is told whether the object keeps them.
+ * dependents behind, except for materialized views, so each method is told whether the object keeps them.
  *
  * @param cascades whether the statement says CASCADE
  */
 public record DependentDrops(Binding binding, boolean cascades, Position position) {
     /** The steps that drop the views which use an object, except for some that the statement drops itself. */
     public List<Plan.Defining> ofViews(SchemaObject object, Collection<View> together, boolean isKept) {
-        if (!cascades && !isKept) {
-            return List.of();
-        }
+
         List<View> readers = new Dependencies(binding.catalog())
                 .readers(object).stream()
+                        .filter(view -> cascades || isKept || view.isMaterialized())
                         .filter(view -> together.stream().map(View::name).noneMatch(view.name()::equals))
                         .toList();
         if (!cascades && !readers.isEmpty()) {

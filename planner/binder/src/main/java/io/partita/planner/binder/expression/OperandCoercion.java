@@ -1,15 +1,19 @@
 package io.partita.planner.binder.expression;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.binder.bound.BoundRelation;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.SourceName;
 import io.partita.planner.values.expression.StoredValue;
+import io.partita.planner.values.expression.TextReadings;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.TypeFamily;
 import io.partita.planner.values.type.ValueOrigin;
@@ -109,6 +113,20 @@ public final class OperandCoercion {
         Scalar operand = expressions.matched().operand(written, given, TypeFamily.BOOLEAN);
         if (expressions.stored().mayVary(operand)) {
             return expressions.stored().isTrue(operand);
+        } else if (written instanceof Expression.StringLiteral
+                && expressions.binding().options().dialect().isSql()
+                && types.of(operand) != SqlType.BOOLEAN) {
+            if (expressions
+                    .binding()
+                    .literals()
+                    .answer(known -> known.value(operand) instanceof AttributeValue.StringValue text
+                            && TextReadings.bool(text.value()) == null)) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_TEXT,
+                        "this text is no condition; compare it with a column, as in IN ('a', 'b')",
+                        written.position());
+            }
+            return Conversions.castOf(operand, SqlType.BOOLEAN);
         } else if (mayHoldFlag(written, operand)) {
             return Coercion.FLAG.of(operand);
         }

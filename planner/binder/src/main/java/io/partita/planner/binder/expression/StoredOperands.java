@@ -63,7 +63,22 @@ final class StoredOperands {
 
     /** Whether a scalar is read from documents, be it a key or not. */
     boolean isStored(Scalar value) {
-        return readsItems(value) && !types.areOfSqlTables(List.of(value)) && !types.holdsJson(value);
+        return readsItems(value)
+                && (!types.areOfSqlTables(List.of(value)) || isCopied(value))
+                && !types.holdsJson(value);
+    }
+
+    /** Whether a scalar is an attribute without a type that a materialized view has from documents. */
+    private boolean isCopied(Scalar value) {
+        String table =
+                (value instanceof Scalar.Attribute || value instanceof Scalar.Column) && types.of(value) == SqlType.ANY
+                        ? scope().table(value)
+                        : null;
+        return isMaterialized(table);
+    }
+
+    private boolean isMaterialized(@Nullable String table) {
+        return table != null && expressions.binding().catalog().table(table).isMaterialized();
     }
 
     private boolean readsItems(Scalar value) {
@@ -72,7 +87,7 @@ final class StoredOperands {
 
     boolean mayVary(ColumnDescription column) {
         SqlTable table = documentTable(column.table());
-        return !column.isOfSqlTables()
+        return (!column.isOfSqlTables() || isMaterialized(column.table()))
                 && ((table == null || column.attribute() == null)
                         ? column.certainType() == SqlType.ANY
                         : (column.certainType() == SqlType.ANY || isPlain(column.certainType()))

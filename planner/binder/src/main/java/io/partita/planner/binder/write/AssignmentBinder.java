@@ -243,6 +243,7 @@ final class AssignmentBinder {
                     new ExpressionBinder(
                             binding.fixed().ofStoredText().on(binding.catalog().stored()), null));
         }
+        requireOneValue(path, clause.value());
         UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
         if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {
             return values.setFunction(call, path);
@@ -258,6 +259,25 @@ final class AssignmentBinder {
                     new StoredForm(path.toString(), SqlType.ANY, StoredForm.Origin.CAST));
         }
         return set(path, clause.value(), expressions);
+    }
+
+    /** Refuses {@code SET a = 1 AND b = 2}. An attribute of documents takes any type, and would get the truth of that condition. */
+    private void requireOneValue(Path path, Expression written) {
+        if (table.isSqlTable()
+                || !binding.options().dialect().isSql()
+                || !(written instanceof Expression.And and)
+                || !(and.operands().get(and.operands().size() - 1) instanceof Expression.Comparison last)
+                || last.operator() != Expression.ComparisonOperator.EQUAL
+                || !(last.left() instanceof Expression.PathExpression)
+                || (path.isTopLevel() && targets.shownType(path.attribute()) == SqlType.BOOLEAN)) {
+            return;
+        }
+        if (expressions.types().of(value(and.operands().get(0), expressions)) != SqlType.BOOLEAN) {
+            throw BindingRefusals.invalid(
+                    "AND would store a boolean in " + path
+                            + "; write a comma between two assignments, or CAST(… AS BOOLEAN) if that is intended",
+                    last.position());
+        }
     }
 
     /** Whether a member of a JSON column is named with brackets alone, as PostgreSQL names it. */
@@ -308,7 +328,8 @@ final class AssignmentBinder {
             binding.parameters().keepText(written);
         }
         SqlType type = expressions.types().of(value);
-        boolean standsForStored = type == SqlType.JSON
+        boolean isArray = type == SqlType.LIST && binding.has(Meaning.JSON_VALUES) && !table.isSqlTable();
+        boolean standsForStored = (type == SqlType.JSON || isArray)
                 && !(table.isSqlTable() && table.column(path.attribute()).isPresent())
                 && (binding.has(Meaning.JSON_VALUES) || !(written instanceof Expression.Cast));
         StoredForm form =

@@ -10,7 +10,12 @@ public final class KeyAttributes {
     private KeyAttributes() {}
 
     public static KeyAttribute of(String name, AttributeType type, Position position) {
-        if (!type.mayBeKey()) {
+        if (type == AttributeType.NULL) {
+            throw Refusal.invalid(
+                    "the key column " + name
+                            + " has no type; declare one, or cast the column in the query that makes it",
+                    position);
+        } else if (!type.mayBeKey()) {
             throw Refusal.invalid(
                     "the key column " + name + " is a " + type.words()
                             + "; a key must be a STRING, a NUMBER or a BINARY, or one of the types that are stored as these",
