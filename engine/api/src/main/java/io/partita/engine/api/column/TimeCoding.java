@@ -147,7 +147,7 @@ public record TimeCoding(char separator, int leastDigits, int mostDigits, String
         }
         // Years that begin in March end with their leap day. One more cycle of 400 years keeps them positive.
         int years = year + 400 - (month <= 2 ? 1 : 0);
-        return 365 * years
+        return 365L * years
                 + years / 4
                 - years / 100
                 + years / 400
