@@ -75,6 +75,13 @@ public record TableSchema(
         return new TableSchema(columns, others, comment, rules);
     }
 
+    /** The same with another value of an option, or without that option. */
+    public TableSchema withOption(String name, @Nullable String value) {
+        Map<String, String> others = new HashMap<>(options);
+        others.compute(name, (same, old) -> value);
+        return withOptions(others);
+    }
+
     /** Whether a tag of this name shows an option. */
     public static boolean isOption(String tag) {
         return (tag.startsWith("partita:") || tag.startsWith("partita.")) && !tag.startsWith(ColumnTags.PREFIX);

@@ -23,7 +23,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +60,9 @@ final class MirrorTable {
             record.created = Collections.max(
                     List.of(engine.host().now().truncatedTo(ChronoUnit.MILLIS), record.created.plusMillis(1)));
             record.restart();
-            Map<String, String> mark = Map.of(TableSchema.MIRROR, Long.toString(record.created.toEpochMilli()));
-            engine.create(definition.withSchema(TableSchema.EMPTY.withOptions(mark)), record.created);
+            TableSchema marked =
+                    TableSchema.EMPTY.withOption(TableSchema.MIRROR, Long.toString(record.created.toEpochMilli()));
+            engine.create(definition.withSchema(marked), record.created);
         }
         MirrorTable opened = new MirrorTable(store, record, source);
         if (!opened.table.created().equals(record.created)) {

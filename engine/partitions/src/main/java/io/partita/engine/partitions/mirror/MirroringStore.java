@@ -21,7 +21,6 @@ import io.partita.engine.partitions.load.job.HostThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -156,15 +155,9 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
 
     private void unmark(TableDescription table) {
         String name = table.definition().name();
-        TableSchema schema = table.definition().schema();
-        Map<String, String> options = new HashMap<>(schema.options());
-        options.remove(TableSchema.MIRROR);
+        TableSchema schema = table.definition().schema().withOption(TableSchema.MIRROR, null);
         TableDescription unused = store.updateTable(new TableUpdate.Alter(
-                name,
-                name,
-                schema.withOptions(options),
-                null,
-                table.schemaStatus().version()));
+                name, name, schema, null, table.schemaStatus().version()));
     }
 
     private static String incomplete(MirrorState state) {

@@ -28,7 +28,6 @@ import java.util.Map;
 public record DependentDrops(Binding binding, boolean cascades, Position position) {
     /** The steps that drop the views which use an object, except for some that the statement drops itself. */
     public List<Plan.Defining> ofViews(SchemaObject object, Collection<View> together, boolean isKept) {
-
         List<View> readers = new Dependencies(binding.catalog())
                 .readers(object).stream()
                         .filter(view -> cascades || isKept || view.isMaterialized())

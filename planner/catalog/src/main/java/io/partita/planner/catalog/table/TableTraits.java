@@ -10,13 +10,11 @@ import io.partita.planner.catalog.constraint.RuleText;
 import io.partita.planner.values.row.Hidden;
 import io.partita.planner.values.session.SessionOptions.ScanPolicy;
 import io.partita.planner.values.type.SqlType;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -128,13 +126,6 @@ public final class TableTraits {
     public static boolean isMaterialized(TableDefinition table) {
         String view = table.tags().get(MATERIALIZED_TAG);
         return view != null && view.equals(StoredNames.shown(table.name()));
-    }
-
-    /** A schema with another value of a tag, or without that tag. */
-    public static TableSchema with(TableSchema schema, String tag, @Nullable String value) {
-        Map<String, String> options = new HashMap<>(schema.options());
-        options.compute(tag, (same, old) -> value);
-        return new TableSchema(schema.columns(), options, schema.comment(), schema.rules());
     }
 
     public static boolean asksToBeOpen(TableDefinition table) {

@@ -128,8 +128,7 @@ public record DumpedSchema(
         return table.isMaterialized()
                 ? catalog.of(new TableDescription(
                         table.definition()
-                                .withSchema(TableTraits.with(
-                                        table.definition().schema(), TableTraits.MATERIALIZED_TAG, null)),
+                                .withSchema(table.definition().schema().withOption(TableTraits.MATERIALIZED_TAG, null)),
                         stored.status(),
                         stored.version(),
                         stored.created(),

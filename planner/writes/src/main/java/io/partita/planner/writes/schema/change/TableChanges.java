@@ -329,8 +329,7 @@ public final class TableChanges {
         if (table.isUnpopulated() != (rows == null)) {
             table = alter(
                     table,
-                    TableTraits.with(
-                            table.definition().schema(), TableTraits.UNPOPULATED_TAG, rows == null ? "true" : null));
+                    table.definition().schema().withOption(TableTraits.UNPOPULATED_TAG, rows == null ? "true" : null));
         }
         if (rows == null) {
             return;
