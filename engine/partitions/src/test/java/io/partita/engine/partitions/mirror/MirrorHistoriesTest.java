@@ -396,6 +396,21 @@ class MirrorHistoriesTest {
     }
 
     @Test
+    void readsInARowWaitOnceForAStaleMirror() {
+        Random random = new Random(2);
+        run(follower(source(random, StreamView.NEW_IMAGE), random), Duration.ofSeconds(10));
+        host.pause(MAX_LAG.multipliedBy(2));
+        Instant asked = host.now;
+
+        assertThatThrownBy(() -> read(guarded, null)).isInstanceOf(StoreException.class);
+        Instant refused = host.now;
+        assertThatThrownBy(() -> read(guarded, null)).isInstanceOf(StoreException.class);
+
+        assertThat(refused).isAfter(asked);
+        assertThat(host.now).isEqualTo(refused);
+    }
+
+    @Test
     void aSourceThatIsAwayLeavesTheCopyWhole() {
         Random random = new Random(3);
         UnrulySource source = source(random, StreamView.KEYS_ONLY);

@@ -2,6 +2,7 @@ package io.partita.planner.binder.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.binder.context.Binding;
+import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.values.aggregate.AggregateFunction;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.implicit.DocumentOrder;
@@ -12,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lets JSON values and arrays be sorted and compared in their {@link DocumentOrder}, where the dialect has it. */
+/** Lets JSON values and arrays be sorted and compared in their {@link DocumentOrder}, where the dialect has it. Undeclared times are sorted by it too. */
 public record OrderedDocuments(ExpressionBinder expressions) {
     boolean applies(Scalar value) {
         Binding binding = expressions.binding();
@@ -22,7 +23,9 @@ public record OrderedDocuments(ExpressionBinder expressions) {
 
     /** What a value is sorted by. Other values stay unchanged. */
     public Scalar key(Scalar value) {
-        return applies(value) ? key(value, value) : value;
+        return applies(value)
+                ? key(value, value)
+                : expressions.stored().usual(value) == UsualValue.TIME ? DocumentOrder.OF_TIME.of(value) : value;
     }
 
     private Scalar key(Scalar value, Scalar model) {

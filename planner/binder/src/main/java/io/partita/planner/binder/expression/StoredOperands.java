@@ -1,5 +1,6 @@
 package io.partita.planner.binder.expression;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
@@ -9,6 +10,7 @@ import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.catalog.sample.SampledForms;
 import io.partita.planner.catalog.sample.SampledOffsets;
+import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
@@ -68,17 +70,16 @@ final class StoredOperands {
                 && !types.holdsJson(value);
     }
 
-    /** Whether a scalar is an attribute without a type that a materialized view has from documents. */
+    /** Whether a scalar is an attribute of a SQL table that takes any type, as one does that was copied from documents. */
     private boolean isCopied(Scalar value) {
-        String table =
-                (value instanceof Scalar.Attribute || value instanceof Scalar.Column) && types.of(value) == SqlType.ANY
-                        ? scope().table(value)
-                        : null;
-        return isMaterialized(table);
+        return (value instanceof Scalar.Attribute || value instanceof Scalar.Column)
+                && types.of(value) == SqlType.ANY
+                && takesAnyType(scope().table(value), types.attribute(value));
     }
 
-    private boolean isMaterialized(@Nullable String table) {
-        return table != null && expressions.binding().catalog().table(table).isMaterialized();
+    private boolean takesAnyType(@Nullable String name, @Nullable String attribute) {
+        SqlTable table = name == null ? null : expressions.binding().catalog().table(name);
+        return table != null && (table.isMaterialized() || (attribute != null && !table.isIndexed(attribute)));
     }
 
     private boolean readsItems(Scalar value) {
@@ -87,7 +88,7 @@ final class StoredOperands {
 
     boolean mayVary(ColumnDescription column) {
         SqlTable table = documentTable(column.table());
-        return (!column.isOfSqlTables() || isMaterialized(column.table()))
+        return (!column.isOfSqlTables() || takesAnyType(column.table(), column.attribute()))
                 && ((table == null || column.attribute() == null)
                         ? column.certainType() == SqlType.ANY
                         : (column.certainType() == SqlType.ANY || isPlain(column.certainType()))
@@ -143,7 +144,13 @@ final class StoredOperands {
             Scalar value = given.get(subject);
             boolean varies = mayVary(value, compared.get(subject));
             for (int place = 0; place < given.size() && (subject == 0 || given.size() == 2); place++) {
-                if (place != subject && varies) {
+                if (place != subject
+                        && varies
+                        && asksOrder
+                        && mayBeNumber(written.get(place), given.get(place))
+                        && usual(value) == UsualValue.NUMBER) {
+                    converted.set(place, UntypedText.converting(StoredValue.NUMBER_IF_FIT.of(given.get(place))));
+                } else if (place != subject && varies) {
                     converted.set(
                             place,
                             constant(written.get(place), given.get(place), compared.get(place), types.of(value)));
@@ -228,6 +235,25 @@ final class StoredOperands {
                 && new SampledOffsets(catalog.samples(), table, catalog.isOnEngine()).areUnsorted(attribute);
     }
 
+    /** What the sample shows for an attribute or a member of documents that has no declared type. */
+    UsualValue usual(Scalar given) {
+        Scalar value = SourceName.strip(given);
+        SqlTable table =
+                expressions.binding().options().dialect().isSql() && types.of(value) == SqlType.ANY && mayVary(value)
+                        ? documentTable(value)
+                        : null;
+        if (table == null) {
+            return UsualValue.OTHER;
+        }
+        Scope.NestedPath nested = scope().nestedPath(value);
+        String attribute = types.attribute(value);
+        SqlCatalog catalog = expressions.binding().catalog();
+        return nested == null && attribute == null
+                ? UsualValue.OTHER
+                : new SampledOffsets(catalog.samples(), table, catalog.isOnEngine())
+                        .usualAt(nested == null ? Path.of(attribute) : nested.path());
+    }
+
     /** Whether an operand is a literal that cannot be compared with a time. */
     private boolean isNoTime(Expression written, Scalar operand) {
         return written instanceof Expression.BooleanLiteral
@@ -241,6 +267,17 @@ final class StoredOperands {
 
     private static @Nullable AttributeValue formOf(@Nullable AttributeValue value) {
         return value instanceof AttributeValue.StringValue ? TimeForm.exampleOf(value) : null;
+    }
+
+    /** Whether a constant is text that spells a number, or a parameter. */
+    private boolean mayBeNumber(Expression written, Scalar constant) {
+        return !Spread.isSpread(constant)
+                && (written instanceof Expression.Parameter
+                        || (written instanceof Expression.StringLiteral
+                                && expressions
+                                        .binding()
+                                        .literals()
+                                        .passes(constant, text -> StoredValue.read(text, AttributeType.N) != null)));
     }
 
     private boolean isList(Scalar candidates) {

@@ -67,6 +67,7 @@ public final class HintBinder {
             begin(inner);
         }
         hints.forEach(this::add);
+        binding.names().read(scope.table());
         PathRules rules = new PathRules(
                 namedOnly,
                 onlyIndex,

@@ -2,6 +2,7 @@ package io.partita.planner.catalog.entity;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.implicit.TypedColumn;
 import java.util.List;
@@ -48,6 +49,13 @@ public record EntityRules(
                 indexes,
                 unexplained,
                 isClause);
+    }
+
+    /** Whether a stored value is a key, lies within one, or is an input of one. */
+    public boolean makesKeyOf(Scalar stored, TableDefinition table) {
+        return KeyEquation.attributes(stored).stream()
+                .anyMatch(name -> KeyEquation.keys(table).anyMatch(key -> key.contains(name))
+                        || equations.stream().anyMatch(each -> each.inputs().contains(name)));
     }
 
     /** The equations of the primary key alone. */

@@ -34,11 +34,11 @@ public final class StoredConditions {
     private StoredConditions() {}
 
     /** What follows from a conjunct that reads typed columns. The conjunct itself still tests each item. */
-    static List<Scalar> of(Scalar conjunct) {
+    static List<Scalar> of(Scalar conjunct, Function<Scalar, TimeSearch> searches) {
         if (conjunct instanceof Scalar.Call test
                 && test.operands().size() > 1
                 && timeIn(test.operands().get(0)) != null) {
-            return ofTime(test, timeIn(test.operands().get(0)));
+            return ofTime(test, timeIn(test.operands().get(0)), searches);
         }
         if (conjunct instanceof Scalar.Call test
                 && (test.function() == ScalarFunctions.LIKE || test.function() == ScalarFunctions.BEGINS_WITH)
@@ -46,7 +46,8 @@ public final class StoredConditions {
                 && !TypedColumn.of(SourceName.strip(test.operands().get(0)))
                         .forms()
                         .isEmpty()) {
-            return ofBeginning(test, SourceName.strip(test.operands().get(0)));
+            Scalar typed = SourceName.strip(test.operands().get(0));
+            return searches.apply(typed) == TimeSearch.BY_FORMS ? ofBeginning(test, typed) : List.of();
         }
         Scalar stored = asStored(conjunct);
         return stored.has(TypedColumn::is) ? List.of() : List.of(stored);
@@ -104,7 +105,7 @@ public final class StoredConditions {
         return isToOwnType || call.function() instanceof SourceName ? inner : scalar;
     }
 
-    private static List<Scalar> ofTime(Scalar.Call test, Scalar typed) {
+    private static List<Scalar> ofTime(Scalar.Call test, Scalar typed, Function<Scalar, TimeSearch> searches) {
         TypedColumn column = TypedColumn.of(typed);
         Scalar stored = TypedColumn.strip(typed);
         List<Scalar> times = test.operands().subList(1, test.operands().size());
@@ -114,20 +115,29 @@ public final class StoredConditions {
                 || LookedUp.isIn(test)) {
             return List.of();
         }
+        TimeSearch search = searches.apply(typed);
+        if (search == TimeSearch.NOT_AT_ALL) {
+            return List.of();
+        }
+        List<AttributeValue> forms = search == TimeSearch.BY_FORMS ? column.forms() : StoredTime.ANY_OFFSET;
         Function<Role, Scalar> bound = role -> (role == Role.FROM || role == Role.AFTER
                         ? ScalarFunctions.GREATER_OR_EQUAL
                         : ScalarFunctions.LESS_OR_EQUAL)
                 .of(
                         stored,
-                        new StoredTime(column.forms(), role, false)
-                                .of(times.get(role == Role.UNTIL ? times.size() - 1 : 0)));
+                        new StoredTime(forms, role, false).of(times.get(role == Role.UNTIL ? times.size() - 1 : 0)));
         return switch (comparison) {
             case GREATER -> List.of(bound.apply(Role.AFTER));
             case GREATER_OR_EQUAL -> List.of(bound.apply(Role.FROM));
             case LESS -> List.of(bound.apply(Role.BEFORE));
             case LESS_OR_EQUAL -> List.of(bound.apply(Role.UNTIL));
             case BETWEEN -> List.of(bound.apply(Role.FROM), bound.apply(Role.UNTIL));
-            case EQUAL, IN -> equalTo(stored, column.forms(), times);
+            case EQUAL, IN ->
+                search == TimeSearch.BY_FORMS
+                        ? equalTo(stored, forms, times)
+                        : times.size() == 1 && !Spread.isSpread(times.get(0))
+                                ? List.of(bound.apply(Role.FROM), bound.apply(Role.UNTIL))
+                                : List.of();
             default -> List.of();
         };
     }

@@ -37,11 +37,17 @@ public final class TrustedRules {
 
     private final KnownValues known;
 
-    private TrustedRules(EntityRules rules, TableDefinition table, List<Scalar> conjuncts, KnownValues known) {
+    private TrustedRules(
+            EntityRules rules,
+            TableDefinition table,
+            List<Scalar> conjuncts,
+            KnownValues known,
+            Function<Scalar, TimeSearch> searches) {
         this.rules = rules;
         this.table = table;
         this.conjuncts = conjuncts.stream()
-                .flatMap(each -> each.has(TypedColumn::is) ? StoredConditions.of(each).stream() : Stream.of(each))
+                .flatMap(each ->
+                        each.has(TypedColumn::is) ? StoredConditions.of(each, searches).stream() : Stream.of(each))
                 .toList();
         this.known = known;
     }
@@ -50,10 +56,16 @@ public final class TrustedRules {
      * The equations and checks as conditions, and what the conjuncts on typed columns say of the stored values.
      *
      * @param ordered the attributes by which the rows are wanted in order
+     * @param searches tells how a typed time can be searched
      */
     public static List<Scalar> of(
-            EntityRules rules, TableDefinition table, List<Scalar> conjuncts, Set<String> ordered, KnownValues known) {
-        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known);
+            EntityRules rules,
+            TableDefinition table,
+            List<Scalar> conjuncts,
+            Set<String> ordered,
+            KnownValues known,
+            Function<Scalar, TimeSearch> searches) {
+        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known, searches);
         Stream<Scalar> equations = trusted.asked(ordered)
                 .filter(trusted::isTrusted)
                 .map(each -> ScalarFunctions.EQUAL.of(each.attribute(), each.value()));
@@ -71,7 +83,7 @@ public final class TrustedRules {
         if (rules == null) {
             return Optional.empty();
         }
-        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known);
+        TrustedRules trusted = new TrustedRules(rules, table, conjuncts, known, any -> TimeSearch.BY_FORMS);
         String keys = trusted.asked(Set.of())
                 .filter(each -> !trusted.isTrusted(each))
                 .map(KeyEquation::name)

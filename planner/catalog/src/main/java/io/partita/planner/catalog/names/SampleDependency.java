@@ -7,21 +7,27 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The samples that a plan would profit from if they showed more attributes. Safe to share between threads. */
 public final class SampleDependency {
-    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of(), false);
+    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of(), List.of(), false);
 
     private static final int EARLY_EXECUTIONS = 16;
 
     private final List<SqlTable> tables;
+    private final List<SqlTable> documents;
     private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
     private final boolean groupsUndeclared;
     private final AtomicLong executions = new AtomicLong();
 
     SampleDependency(
-            List<SqlTable> tables, List<SqlTable> undeclared, List<UnsampledName> names, boolean groupsUndeclared) {
+            List<SqlTable> tables,
+            List<SqlTable> documents,
+            List<SqlTable> undeclared,
+            List<UnsampledName> names,
+            boolean groupsUndeclared) {
         this.groupsUndeclared = groupsUndeclared;
         this.undeclared = List.copyOf(undeclared);
         this.tables = List.copyOf(tables);
+        this.documents = List.copyOf(documents);
         this.names = List.copyOf(names);
     }
 
@@ -45,6 +51,7 @@ public final class SampleDependency {
      * planned again. The intervals double, because a missing name may never appear.
      */
     public void renew(TableSamples samples) {
+        documents.forEach(samples::renewAnswers);
         if (!tables.isEmpty()) {
             long execution = executions.incrementAndGet();
             if (execution <= EARLY_EXECUTIONS || Long.bitCount(execution) == 1) {

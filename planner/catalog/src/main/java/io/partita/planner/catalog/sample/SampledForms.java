@@ -30,7 +30,7 @@ public final class SampledForms {
     static final SampledForms NONE = new SampledForms(List.of());
 
     /** One value in ten may have another form, because a sample also has what other programs have written. */
-    private static final double AGREEMENT = 0.9;
+    static final double AGREEMENT = 0.9;
 
     private static final Pattern FRACTION = Pattern.compile("\\.0+");
 

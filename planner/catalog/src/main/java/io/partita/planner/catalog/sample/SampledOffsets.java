@@ -1,7 +1,11 @@
 package io.partita.planner.catalog.sample;
 
+import io.partita.engine.api.expression.Path;
+import io.partita.planner.catalog.entity.EntityRules;
+import io.partita.planner.catalog.entity.TimeSearch;
 import io.partita.planner.catalog.table.OffsetTimes;
 import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.Hidden;
 
 /** Finds times with offsets in the keys of a table whose store does not note them. It takes a sample only when it is asked. */
@@ -17,5 +21,15 @@ public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnE
         return !table.isSqlTable()
                 && !Hidden.isName(attribute)
                 && samples.plannedOffsets(table).unsorted().contains(attribute);
+    }
+
+    /** How a key can be searched for the times of a typed column of a view. */
+    public TimeSearch searchOf(EntityRules rules, Scalar typed) {
+        return samples.planned(table, new TimeSearch.Question(rules.members(), typed));
+    }
+
+    /** The usual kind of the values at a path of documents. */
+    public UsualValue usualAt(Path path) {
+        return samples.planned(table, new UsualValue.Question(path));
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,9 @@ public final class TableSamples {
         /** The attributes with offsets by which a plan has chosen its path; null if no plan has asked. */
         volatile SampledForms.@Nullable OddTimes plannedOffsets;
 
+        /** What plans have asked about the first items, with the answers that they follow. */
+        final Map<Function<List<Item>, ?>, Object> answers = new ConcurrentHashMap<>();
+
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
 
@@ -135,6 +139,7 @@ public final class TableSamples {
                     && !isOfStatement
                     && !hasPlannedMembers
                     && plannedOffsets == null
+                    && answers.isEmpty()
                     && !wantsShapes
                     && items == null;
         }
@@ -253,6 +258,26 @@ public final class TableSamples {
         SampledForms.OddTimes names = forms(table).oddTimes();
         slot(table).plannedOffsets = names;
         return names;
+    }
+
+    /** Answers a question about the first items of a statement's sample, for a plan that is to be made again when the answer changes. */
+    <T> T planned(SqlTable table, Function<List<Item>, T> question) {
+        Slot slot = slot(table);
+        recentTypes(table, false);
+        T answer = question.apply(slot.firstItems);
+        slot.answers.put(question, answer);
+        return answer;
+    }
+
+    /** Renews a sample whose values a plan follows, if this process has written to its table, or if it is old. */
+    public void renewAnswers(SqlTable table) {
+        Slot slot = slots.get(table.name());
+        Sample known = slot == null ? null : slot.sample;
+        if (known != null
+                && !slot.answers.isEmpty()
+                && (slot.wasWritten || clock.millis() - known.takenAt() >= PARTIAL_MILLIS)) {
+            recentTypes(table, false);
+        }
     }
 
     /** The names within the maps of the present sample. It reads nothing. */
@@ -503,7 +528,10 @@ public final class TableSamples {
         slot.members = MemberNames.of(items);
         SampledForms.OddTimes offsets = slot.plannedOffsets;
         if ((slot.hasPlannedMembers && !former.isLike(slot.members))
-                || (offsets != null && !offsets.equals(slot.forms.oddTimes()))) {
+                || (offsets != null && !offsets.equals(slot.forms.oddTimes()))
+                || slot.answers.entrySet().stream()
+                        .anyMatch(each -> !each.getValue().equals(each.getKey().apply(slot.firstItems)))) {
+            slot.answers.clear();
             slot.hasPlannedMembers = false;
             slot.plannedOffsets = null;
             onChange.run();

@@ -7,6 +7,7 @@ import io.partita.planner.catalog.constraint.KeyPart;
 import io.partita.planner.catalog.constraint.KeyParts;
 import io.partita.planner.catalog.entity.SolvedKey;
 import io.partita.planner.catalog.entity.StoredConditions;
+import io.partita.planner.catalog.entity.TimeSearch;
 import io.partita.planner.plans.path.AccessTarget;
 import io.partita.planner.plans.path.KeyMatch;
 import io.partita.planner.plans.path.PackedTerms;
@@ -173,6 +174,9 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
 
     /** Whether the store sorts the texts of a column in another order than that of their times. */
     private static boolean isOfMisplacedTimes(OrderTerm term, AccessRequest request) {
+        if (term.value().has(part -> request.rules().searchOf(part) != TimeSearch.BY_FORMS)) {
+            return true;
+        }
         String attribute = term.attribute();
         return attribute != null
                 && ((request.rules().distrustsTimes() && request.table().isTimestamp(attribute))

@@ -81,7 +81,13 @@ final class PathWeighing {
         Set<String> ordered = AttributePaths.of(
                         request.order().stream().map(OrderTerm::value).toList())
                 .attributes();
-        return TrustedRules.of(rules, request.table().definition(), request.conjuncts(), ordered, estimator);
+        return TrustedRules.of(
+                rules,
+                request.table().definition(),
+                request.conjuncts(),
+                ordered,
+                estimator,
+                request.rules()::searchOf);
     }
 
     /** The conditions that every qualifying item meets. */

@@ -1,7 +1,10 @@
 package io.partita.planner.plans.path;
 
 import io.partita.planner.catalog.entity.EntityRules;
+import io.partita.planner.catalog.entity.TimeSearch;
 import io.partita.planner.catalog.sample.SampledOffsets;
+import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.implicit.TypedColumn;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,19 @@ public record PathRules(
     /** Does what {@link SampledOffsets#areUnsorted} says. Ask only for an attribute that is read as a time, because it takes a sample. */
     public boolean hasUnsortedTimes(String attribute) {
         return offsets != null && offsets.areUnsorted(attribute);
+    }
+
+    /** Does what {@link SampledOffsets#searchOf} says. It takes a sample only for a time that a key is made of. */
+    public TimeSearch searchOf(Scalar typed) {
+        TypedColumn column = TypedColumn.of(typed);
+        return offsets == null
+                        || trusted == null
+                        || column == null
+                        || column.forms().isEmpty()
+                        || !trusted.makesKeyOf(
+                                TypedColumn.strip(typed), offsets.table().definition())
+                ? TimeSearch.BY_FORMS
+                : offsets.searchOf(trusted, typed);
     }
 
     public PathRules trusting(@Nullable EntityRules rules) {

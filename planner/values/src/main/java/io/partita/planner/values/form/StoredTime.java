@@ -16,6 +16,7 @@ import io.partita.planner.values.type.ValueJson;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -38,8 +39,12 @@ public record StoredTime(List<AttributeValue> forms, Role role, boolean isInText
     /** The form of dates. */
     public static final AttributeValue DATE = AttributeValue.of("2020-01-01");
 
+    /** The bounds of these forms admit a time with any offset, or with none. */
+    public static final List<AttributeValue> ANY_OFFSET =
+            List.of(AttributeValue.of("2020-01-01 00:00:00-18:00"), AttributeValue.of("2020-01-01T00:00:00+18:00"));
+
     /** The groups are the separator, the offset and the region. */
-    private static final Pattern TEXT = Pattern.compile("[-\\d]{10}([T ])[\\d:.]+(Z|[-+][\\d:]+)?(\\[.+])?");
+    private static final Pattern TEXT = Pattern.compile("[-\\d]{10}([T ])[\\d:.]+ ?(Z|UTC|[-+][\\d:]+)?(\\[.+])?");
 
     private static final Pattern VARYING = Pattern.compile("\\.0+|[-+][\\d:]+(?=\\[)");
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT);
@@ -168,7 +173,7 @@ public record StoredTime(List<AttributeValue> forms, Role role, boolean isInText
             return TimeForm.spelt(time, example, arguments);
         }
         if (parts.group(2) != null) {
-            local = LocalDateTime.ofInstant(instant(runs, arguments), ZoneOffset.of(parts.group(2)))
+            local = LocalDateTime.ofInstant(instant(runs, arguments), ZoneId.of(parts.group(2)))
                     .plusHours(parts.group(3) == null ? 0 : role.isLower() ? -SHIFT : SHIFT);
         } else if (runs.length > 1 && role == Role.BEFORE) {
             local = local.plusNanos(1);

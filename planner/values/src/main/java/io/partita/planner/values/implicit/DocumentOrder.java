@@ -10,6 +10,7 @@ import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunction;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.Spread;
+import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.row.ValueOrder;
@@ -21,12 +22,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** PostgreSQL's order of JSON values and of arrays. A sort key is a list whose {@link ValueOrder} is that order, and which ends with its value. */
+/** PostgreSQL's order of JSON values and of arrays, and the order of undeclared times. A sort key is a list whose {@link ValueOrder} is that order, and which ends with its value. */
 public enum DocumentOrder implements ScalarFunction {
     /** The sort key of a JSON value. */
     OF_JSON,
     /** The sort key of an array. The second operand names the type of the elements. */
     OF_ARRAY,
+    /** The sort key of text that may be a time. A value of another type is its own key, so that an order notices it. */
+    OF_TIME,
     /** The value of a sort key. */
     VALUE,
     /** The greatest of some sort keys. NULL does not count. */
@@ -44,7 +47,8 @@ public enum DocumentOrder implements ScalarFunction {
 
     /** The value that a sort key was made of; any other scalar unchanged. */
     public static Scalar unordered(Scalar key) {
-        return key instanceof Scalar.Call call && (call.function() == OF_JSON || call.function() == OF_ARRAY)
+        return key instanceof Scalar.Call call
+                        && (call.function() == OF_JSON || call.function() == OF_ARRAY || call.function() == OF_TIME)
                 ? call.operands().get(0)
                 : key;
     }
@@ -61,7 +65,7 @@ public enum DocumentOrder implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == OF_JSON || this == OF_ARRAY || this == VALUE;
+        return this == OF_JSON || this == OF_ARRAY || this == OF_TIME || this == VALUE;
     }
 
     @Override
@@ -73,7 +77,11 @@ public enum DocumentOrder implements ScalarFunction {
         return switch (this) {
             case OF_JSON -> pair(whole(value), value);
             case OF_ARRAY -> pair(array(value, SqlType.valueOf(Conversions.name(operands.get(1))), arguments), value);
-            case VALUE -> ((ListValue) value).elements().get(1);
+            case OF_TIME ->
+                value.type() == AttributeType.S
+                        ? pair(TimeValues.ordered(value, arguments), value)
+                        : value.type() == AttributeType.L ? pair(value, value) : value;
+            case VALUE -> value instanceof ListValue key ? key.elements().get(1) : value;
             case GREATEST, LEAST ->
                 Stream.concat(
                                 Stream.ofNullable(value),

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +149,41 @@ class ViewsOfUntidyItemsTest {
 
         assertThat(clients.sql("SELECT ts, n FROM events WHERE host = 'h' ORDER BY ts"))
                 .isEqualTo(before);
+    }
+
+    @Test
+    void aProposalKeepsATimeWithManyOffsetsATime() {
+        clients.run("CREATE TABLE events (host STRING PARTITION KEY, ts STRING SORT KEY)");
+        for (int hours = -11; hours <= 12; hours++) {
+            Instant time = Instant.parse("2026-03-01T12:00:00Z").plus(Duration.ofMinutes(hours));
+            clients.run("INSERT INTO events VALUE {'host': 'h', 'ts': '"
+                    + DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atOffset(ZoneOffset.ofHours(hours)))
+                    + "', 'n': " + hours + "}");
+        }
+        String proposal = clients.sql("SHOW ENTITIES FROM events");
+        clients.run(
+                proposal.substring(proposal.indexOf("CREATE VIEW"), proposal.lastIndexOf(')') + 1),
+                "UPSERT INTO events_item (host, ts, n) SELECT host, ts, n + 100 FROM events_item WHERE host = 'h'");
+
+        assertThat(clients.sql(
+                        "SELECT COUNT(*), MIN(n) FROM events_item WHERE host = 'h' AND ts > '2026-03-01 12:09:00Z'"))
+                .isEqualTo("3|110");
+        assertThat(clients.sql("SELECT COUNT(*) FROM events WHERE host = 'h'")).isEqualTo("24");
+    }
+
+    @Test
+    void onlyTheFormsOfMembersTakeAwayTheOrderOfTheKey() {
+        String plan = "EXPLAIN SELECT seen FROM visits WHERE pk = 'u' ORDER BY seen DESC LIMIT 1";
+        clients.run(
+                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'VISIT#2026-03-01T09:00:00Z', 'seen': '2026-03-01T09:00:00Z'}",
+                "CREATE VIEW visits AS SELECT pk, seen FROM app WHERE begins_with(sk, 'VISIT#')"
+                        + " WITH RULES (sk = 'VISIT#' || seen, seen STORED AS '2020-01-01T00:00:00Z')");
+        assertThat(clients.sql(plan)).doesNotContain("Sort");
+
+        clients.run(
+                "INSERT INTO app VALUE {'pk': 'u', 'sk': 'VISIT#2026-03-01T10:00:00+02:00', 'seen': '2026-03-01T10:00:00+02:00'}");
+
+        assertThat(clients.sql(plan)).contains("Sort");
     }
 
     @Test

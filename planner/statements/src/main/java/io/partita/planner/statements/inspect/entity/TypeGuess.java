@@ -32,8 +32,6 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
             "(.*_)?(id|pk|nr|no|num|number|phone|mobile|fax|account|code|ean|gtin|isbn|barcode|hash|seq|sequence|version"
                     + "|amount|total|sum|price|cents|balance|revenue|size|bytes|count|views|duration|population)_?\\d*");
 
-    private static final int MOST_FORMS = 8;
-
     /** Returns null for documents, for JSON text, and for a name that holds several types. */
     static @Nullable TypeGuess of(String name, Stream<@Nullable AttributeValue> sampled, boolean isInKey) {
         List<AttributeValue> values = sampled.filter(Truth::isKnown).toList();
@@ -99,10 +97,8 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
                         .reversed())
                 .toList();
         if (isInKey) {
-            // Without all its forms, a time that is read and written back would make another key. So it stays text.
-            return forms.size() > MOST_FORMS
-                    ? new TypeGuess(SqlType.STRING, List.of(), true)
-                    : new TypeGuess(StoredTime.typeOf(forms), forms, true);
+            // Without all its forms, a time that is read and written back would make another key.
+            return new TypeGuess(StoredTime.typeOf(forms), forms, true);
         }
         List<AttributeValue> usual = forms.subList(0, 1);
         String layout = StoredTime.layout(forms.get(0));
