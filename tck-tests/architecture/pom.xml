@@ -96,7 +96,19 @@
       <artifactId>partita-tck-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The project of the tutorial runs with these two. -->
+    <!-- The project of the tutorial runs with these three. -->
+    <dependency>
+      <groupId>org.dbunit</groupId>
+      <artifactId>dbunit</artifactId>
+      <version>${dbunit.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.poi</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>

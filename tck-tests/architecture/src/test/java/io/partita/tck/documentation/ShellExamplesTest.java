@@ -34,8 +34,8 @@ class ShellExamplesTest {
     private Path folder;
 
     static Stream<Page> pages() {
-        Pattern wanted = Pattern.compile(
-                System.getProperty("manual.page", Level.CURRENT == Level.ALL ? "" : "README|tutorial|existing-table"));
+        Pattern wanted = Pattern.compile(System.getProperty(
+                "manual.page", Level.CURRENT == Level.ALL ? "" : "README|tutorial|existing-table|dashboard"));
         return Page.all().stream()
                 .filter(page -> wanted.matcher(page.toString()).find())
                 .filter(page -> page.examples().stream().anyMatch(ShellExample::isShell));
