@@ -152,8 +152,12 @@ final class ProcessCluster implements AutoCloseable {
 
     /** @throws AssertionError if the process ends, or does not take requests */
     void awaitReady(int number) throws InterruptedException {
+        awaitReady(number, START);
+    }
+
+    void awaitReady(int number, Duration patience) throws InterruptedException {
         RunningNode node = nodes.get(number);
-        long deadline = System.nanoTime() + START.toNanos();
+        long deadline = System.nanoTime() + patience.toNanos();
         while (!node.isReady()) {
             if (!node.isRunning() || System.nanoTime() > deadline) {
                 throw new AssertionError(

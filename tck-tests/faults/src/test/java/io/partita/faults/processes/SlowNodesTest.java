@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class SlowNodesTest {
     private static final int WRITES = Integer.getInteger("processes.writes", 1_000);
+
+    /** A node needs over ten seconds of a core to start, and gets a fifteenth of one. */
+    private static final Duration START = Duration.ofMinutes(8);
+
     private static final String THROTTLE = """
         for pid; do taskset -a -p 1 "$pid" > /dev/null; done
         trap 'kill -CONT "$@"' EXIT
@@ -45,7 +50,7 @@ class SlowNodesTest {
             Process throttle = new ProcessBuilder(command).start();
             try (OutputStream _ = throttle.getOutputStream()) {
                 for (int node = 0; node < cluster.size(); node++) {
-                    cluster.awaitReady(node);
+                    cluster.awaitReady(node, START);
                 }
                 report("ready", cluster, start);
                 try (Connection connection =

@@ -115,10 +115,10 @@ public final class ClusterConsole implements AutoCloseable {
                 boolean unused = followsDemand();
                 return knowledge;
             } catch (StoreException failure) {
-                // A cluster that is known may be changing its leader, for instance after a drain.
+                // A cluster that is known may be electing a leader, which takes several rounds on slow machines.
                 boolean mayPass = failure.code() == ErrorCode.UNAVAILABLE
                         && !known.state().nodes().isEmpty();
-                if (!(followsDemand() || mayPass) || nanoTime.getAsLong() - begun > ELECTION.toNanos()) {
+                if (!(followsDemand() || mayPass) || nanoTime.getAsLong() - begun > SEARCH.toNanos()) {
                     throw failure;
                 }
             }
