@@ -93,7 +93,7 @@ public record ClusterUsers(CredentialsFile folder, ClusterConsole console, Consu
     private void announce() {
         console.present(SealedCredentials.NONE)
                 .forEach((node, refusal) -> warnings.accept("warning: node " + node
-                        + " has not confirmed the change, and may admit the old keys until its --credentials-lease ends: "
+                        + " has not confirmed the change, and may go by the former users and policies until its --credentials-lease ends: "
                         + refusal.getMessage()));
     }
 }

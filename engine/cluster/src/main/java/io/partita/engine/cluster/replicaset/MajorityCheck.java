@@ -61,7 +61,7 @@ final class MajorityCheck {
                     "Replica set " + replicaSetId + " has no majority: this node cannot reach " + gone.size()
                             + " of its "
                             + all.size() + " nodes (" + String.join(", ", gone)
-                            + "). Start them, or repair the network to them. The log of this node has the cause for each");
+                            + "). Start them, or repair the network to them. They also refuse a node that lacks the cluster's credentials or certificates. The log of this node has the cause for each");
         }
     }
 

@@ -112,11 +112,17 @@ final class StoredOperands {
     }
 
     private @Nullable SqlTable documentTable(Scalar part) {
+        SqlTable table = tableOf(part);
+        return table == null || table.isSqlTable() ? null : table;
+    }
+
+    private @Nullable SqlTable tableOf(Scalar part) {
         if (!(part instanceof Scalar.Attribute || part instanceof Scalar.Column)) {
             return null;
         }
         Scope.NestedPath nested = scope().nestedPath(part);
-        return documentTable(nested == null ? scope().table(part) : nested.table());
+        String name = nested == null ? scope().table(part) : nested.table();
+        return name == null ? null : expressions.binding().catalog().table(name);
     }
 
     private @Nullable SqlTable documentTable(@Nullable String name) {
@@ -235,16 +241,17 @@ final class StoredOperands {
                 && new SampledOffsets(catalog.samples(), table, catalog.isOnEngine()).areUnsorted(attribute);
     }
 
-    /** What the sample shows for an attribute or a member of documents that has no declared type. */
+    /** What the sample shows for an attribute or a member that has no declared type. */
     UsualValue usual(Scalar given) {
         Scalar value = SourceName.strip(given);
         SqlTable table =
                 expressions.binding().options().dialect().isSql() && types.of(value) == SqlType.ANY && mayVary(value)
-                        ? documentTable(value)
+                        ? tableOf(value)
                         : null;
         if (table == null) {
             return UsualValue.OTHER;
         }
+        expressions.binding().names().follow(table);
         Scope.NestedPath nested = scope().nestedPath(value);
         String attribute = types.attribute(value);
         SqlCatalog catalog = expressions.binding().catalog();

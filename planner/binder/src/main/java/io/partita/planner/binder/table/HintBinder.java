@@ -67,7 +67,9 @@ public final class HintBinder {
             begin(inner);
         }
         hints.forEach(this::add);
-        binding.names().read(scope.table());
+        if (!scope.table().isSqlTable()) {
+            binding.names().follow(scope.table());
+        }
         PathRules rules = new PathRules(
                 namedOnly,
                 onlyIndex,

@@ -12,7 +12,7 @@ public final class SampleDependency {
     private static final int EARLY_EXECUTIONS = 16;
 
     private final List<SqlTable> tables;
-    private final List<SqlTable> documents;
+    private final List<SqlTable> followed;
     private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
     private final boolean groupsUndeclared;
@@ -20,14 +20,14 @@ public final class SampleDependency {
 
     SampleDependency(
             List<SqlTable> tables,
-            List<SqlTable> documents,
+            List<SqlTable> followed,
             List<SqlTable> undeclared,
             List<UnsampledName> names,
             boolean groupsUndeclared) {
         this.groupsUndeclared = groupsUndeclared;
         this.undeclared = List.copyOf(undeclared);
         this.tables = List.copyOf(tables);
-        this.documents = List.copyOf(documents);
+        this.followed = List.copyOf(followed);
         this.names = List.copyOf(names);
     }
 
@@ -51,7 +51,7 @@ public final class SampleDependency {
      * planned again. The intervals double, because a missing name may never appear.
      */
     public void renew(TableSamples samples) {
-        documents.forEach(samples::renewAnswers);
+        followed.forEach(samples::renewAnswers);
         if (!tables.isEmpty()) {
             long execution = executions.incrementAndGet();
             if (execution <= EARLY_EXECUTIONS || Long.bitCount(execution) == 1) {

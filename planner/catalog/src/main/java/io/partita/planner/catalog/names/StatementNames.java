@@ -57,7 +57,7 @@ public final class StatementNames {
     private final boolean jsonHasArrows;
     private final MemberSlips members;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
-    private final Map<String, SqlTable> documents = new HashMap<>();
+    private final Map<String, SqlTable> followed = new HashMap<>();
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
@@ -434,22 +434,20 @@ public final class StatementNames {
         return used;
     }
 
-    /** Notes a table that the statement reads. Its plan may follow the sampled values of documents. */
-    public void read(SqlTable table) {
-        if (!table.isSqlTable()) {
-            documents.put(table.name(), table);
-        }
+    /** Notes a table whose sampled values the plan may follow. */
+    public void follow(SqlTable table) {
+        followed.put(table.name(), table);
     }
 
     /** Returns the result, once the whole statement is bound. */
     public SampleDependency dependency() {
         members.tables().forEach(table -> incomplete.put(table.name(), table));
-        if (incomplete.isEmpty() && documents.isEmpty() && undeclared.isEmpty() && !groupsUndeclared) {
+        if (incomplete.isEmpty() && followed.isEmpty() && undeclared.isEmpty() && !groupsUndeclared) {
             return SampleDependency.NONE;
         }
         return new SampleDependency(
                 List.copyOf(incomplete.values()),
-                List.copyOf(documents.values()),
+                List.copyOf(followed.values()),
                 List.copyOf(undeclared.values()),
                 Stream.concat(
                                 unsampled.values().stream()

@@ -119,7 +119,7 @@ public final class TableSamples {
         /** The items themselves; null until a view has asked for them. */
         volatile @Nullable List<Item> items;
 
-        /** Some items of a document table, with the values that are short enough for a key. Longer ones are merely true. */
+        /** Some items, with the values that are short enough for a key. Longer ones are merely true. */
         volatile List<Item> firstItems = List.of();
 
         volatile SampledForms forms = SampledForms.NONE;
@@ -238,12 +238,12 @@ public final class TableSamples {
             types(table, slot, false);
         }
         List<Item> wide = slot.items;
-        return wide == null ? slot.firstItems : wide;
+        return wide == null ? presentItems(table) : wide;
     }
 
     /** Some items of the present sample of a document table. It reads nothing. */
     public List<Item> presentItems(SqlTable table) {
-        return slot(table).firstItems;
+        return table.isSqlTable() ? List.of() : slot(table).firstItems;
     }
 
     /** The forms of times and JSON in the sample of a statement. */
@@ -517,8 +517,8 @@ public final class TableSamples {
                 && (extent == Extent.WHOLE || items.size() >= slot.items.size() || limit == LISTING_ITEMS)) {
             slot.items = items;
         }
-        if (!table.isSqlTable() && (!items.isEmpty() || extent == Extent.WHOLE)) {
-            slot.forms = new SampledForms(items);
+        if (!items.isEmpty() || extent == Extent.WHOLE) {
+            slot.forms = table.isSqlTable() ? SampledForms.NONE : new SampledForms(items);
             slot.firstItems = items.stream()
                     .limit(STATEMENT_ITEMS)
                     .map(TableSamples::shortened)
