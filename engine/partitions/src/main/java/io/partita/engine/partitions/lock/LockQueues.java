@@ -151,7 +151,7 @@ public final class LockQueues {
         this.drainEnd = sweptAt;
     }
 
-    /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks since, so they go. */
+    /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks and those of tables since, so they go. */
     public synchronized void followTenure() {
         Tenure now = tenures.get();
         boolean isNew = now.term() != tenure.term();
@@ -162,8 +162,9 @@ public final class LockQueues {
         if (isNew) {
             graceEnd = nanoTime.getAsLong() + LockRequest.GRACE.toNanos();
             // The waiters leave first, so that none of them gets its turn.
-            kept.values().stream()
+            queues.values().stream()
                     .flatMap(List::stream)
+                    .filter(place -> place.lock.isKept() || place.lock.key() == null)
                     .sorted(Comparator.comparing(Place::isHeld))
                     .toList()
                     .forEach(this::leave);
@@ -365,6 +366,7 @@ public final class LockQueues {
 
     private boolean isPutOff(Owner owner, Lock lock) {
         return (lock.isKept() && (isInGrace() || tenure.term() == 0))
+                || (lock.key() == null && !lock.mode().isWeak() && tenure.term() == 0)
                 || (owner.heardAt - drainEnd < 0 && isOfRow(lock) && !owner.hasRows());
     }
 

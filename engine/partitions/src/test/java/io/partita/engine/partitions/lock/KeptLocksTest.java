@@ -75,6 +75,17 @@ class KeptLocksTest {
     }
 
     @Test
+    void aLeaderThatReturnsHasForgottenTheLocksOfTables() {
+        for (LockMode mode : List.of(LockMode.ROW_EXCLUSIVE, LockMode.SHARE, LockMode.ACCESS_EXCLUSIVE)) {
+            Lock table = new Lock("u", null, mode);
+            assertThat(answer("migration", Step.TRY, table).held()).isOne();
+            assertThat(answer("migration", Step.CHECK, table).held()).isOne();
+            term += 2;
+            assertThat(answer("migration", Step.CHECK, table).held()).isZero();
+        }
+    }
+
+    @Test
     void theLockOfAWholeTableKeepsTheLeaderButAnAnnouncementDoesNot() {
         answer("holder", Step.END);
         answer("rival", Step.END);
@@ -110,5 +121,7 @@ class KeptLocksTest {
         passGrace();
         assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.RECOVERING);
         assertThat(ask("rival", Step.TRY)).isEqualTo(Obstacle.RECOVERING);
+        Lock table = new Lock("u", null, LockMode.EXCLUSIVE);
+        assertThat(answer("migration", Step.TRY, table).obstacle()).isEqualTo(Obstacle.RECOVERING);
     }
 }
