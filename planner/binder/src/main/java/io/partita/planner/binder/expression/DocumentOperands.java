@@ -1,5 +1,6 @@
 package io.partita.planner.binder.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
@@ -111,6 +112,29 @@ public record DocumentOperands(ExpressionBinder expressions) {
         } catch (QueryException malformed) {
             throw BindingRefusals.at(malformed, text.position());
         }
+    }
+
+    /** Applies the rules for names to the literal path of a function into a map, up to a key that may be a place in a list. */
+    void checkPath(String function, List<Expression> written, List<Scalar> bound) {
+        List<Expression> keys = function.startsWith("JSONB_EXTRACT_PATH")
+                ? written.subList(1, written.size())
+                : function.startsWith("JSONB_GET_PATH") ? elements(written.get(1)) : null;
+        if (keys == null
+                || !expressions
+                        .place(bound.get(0))
+                        .knownShape(expressions.binding())
+                        .types()
+                        .contains(AttributeType.M)) {
+            return;
+        }
+        List<Scalar> steps = new ArrayList<>(List.of(bound.get(0)));
+        keys.stream()
+                .takeWhile(key ->
+                        key instanceof StringLiteral name && !name.value().matches("-?[0-9]+"))
+                .forEach(key -> steps.add(new Scalar.Constant(AttributeValue.of(((StringLiteral) key).value()))));
+        expressions
+                .place(new Scalar.Call(ScalarFunctions.STEP, steps))
+                .checkNames(expressions.binding(), List.of(), written.get(0).position());
     }
 
     /** The operand of a cast to an array of a type. The dialect {@code sql} leaves the elements of a list as they are. */

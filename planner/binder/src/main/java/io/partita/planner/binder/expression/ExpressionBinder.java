@@ -16,6 +16,7 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.context.BindingRefusals;
+import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.KeyType;
 import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.binder.scope.Subscripts;
@@ -112,6 +113,10 @@ public final class ExpressionBinder {
 
     public DialectBinder dialect() {
         return new DialectBinder(binding, scope);
+    }
+
+    DocumentPlace place(Scalar value) {
+        return DocumentPlace.of(value, scope);
     }
 
     public TypedNumbers numbers() {

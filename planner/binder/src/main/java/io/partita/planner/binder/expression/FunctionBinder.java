@@ -418,6 +418,7 @@ public final class FunctionBinder {
                 && given.stream().anyMatch(each -> expressions.types().of(each) == SqlType.BINARY)) {
             return onBytes(function, given);
         }
+        expressions.documents().checkPath(function.symbol(), arguments, given);
         List<Scalar> bound = expressions.documents().arguments(function.signature(), arguments, given);
         if (function.symbol().equals("TO_CHAR") && expressions.types().of(bound.get(0)) == SqlType.INTERVAL) {
             return call("INTERVAL_TO_CHAR", arguments, bound);

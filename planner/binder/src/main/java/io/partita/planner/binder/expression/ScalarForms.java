@@ -255,6 +255,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 && !call.operands().isEmpty()
                 && library.signature().parameter(0).type().equals("STRING")) {
             return ValueForm.NONE.array(SqlType.STRING);
+        } else if (addsToNull(call)) {
+            return ofElements(call.operands(), operand);
         }
         List<ValueForm> forms =
                 IntStream.range(0, call.operands().size()).mapToObj(operand).toList();
@@ -281,6 +283,15 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 : common.isWhole() || common.isFloating()
                         ? common.array(common.type())
                         : ValueForm.NONE.array(SqlType.NUMBER);
+    }
+
+    /** Whether an element is added to the literal NULL, which then takes its type from that element. */
+    private static boolean addsToNull(Scalar.Call call) {
+        int array =
+                List.of("ARRAY_APPEND", "ARRAY_PREPEND").indexOf(call.function().symbol());
+        return array >= 0
+                && call.operands().get(array) instanceof Scalar.Constant constant
+                && !Truth.isKnown(constant.value());
     }
 
     /** The form of an aggregate or a window function, if it says more than the type. */

@@ -39,6 +39,9 @@ final class MemberSlips {
     /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
     void check(SqlTable table, Path path, Position written, UnsampledName.Use use, Predicate<String> isDeliberate) {
         firstOfLast = slips.size();
+        if (path.isTopLevel() && use == UnsampledName.Use.ASSIGNED && isUnsampled(table, path)) {
+            assigned.add(path);
+        }
         if (path.isTopLevel()
                 || !options.dialect().isSql()
                 || table.column(path.attribute())
@@ -49,9 +52,9 @@ final class MemberSlips {
         }
         samples.recent(table, false);
         MemberNames seen = samples.memberNames(table).within(path.attribute());
-        // A declaration allows any member but a likely typo. The name of an unsampled attribute is checked by itself.
-        boolean mayBeUnknown =
-                table.column(path.attribute()).isEmpty() && !seen.types().isEmpty();
+        // A declaration allows any member but a likely typo. Items outside the sample may have a map that it lacks.
+        boolean mayBeUnknown = table.column(path.attribute()).isEmpty()
+                && (!seen.types().isEmpty() || !(samples.isWhole(table) || samples.isDenied(table.name())));
         if (use == UnsampledName.Use.ASSIGNED) {
             assigned.add(path);
         }
@@ -80,6 +83,11 @@ final class MemberSlips {
         }
     }
 
+    private boolean isUnsampled(SqlTable table, Path path) {
+        return table.column(path.attribute()).isEmpty()
+                && samples.memberNames(table).within(path.attribute()).types().isEmpty();
+    }
+
     /** Records that the path that was checked last is tested for existence, if it begins with this name. */
     void tested(String attribute) {
         List<Path> last = slips.subList(firstOfLast, slips.size()).stream()
@@ -102,6 +110,6 @@ final class MemberSlips {
     private boolean isAssigned(Path member) {
         return assigned.stream()
                 .anyMatch(path -> path.attribute().equals(member.attribute())
-                        && Collections.indexOfSubList(path.steps(), member.steps()) == 0);
+                        && (path.isTopLevel() || Collections.indexOfSubList(path.steps(), member.steps()) == 0));
     }
 }

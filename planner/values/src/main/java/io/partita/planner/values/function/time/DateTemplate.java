@@ -186,7 +186,8 @@ final class DateTemplate {
                 return name;
             }
         }
-        throw Templates.unknown("a date or time", pattern, at, NAMES);
+        int mark = pattern.startsWith(DialectOperand.TEMPLATE_MARK) ? 1 : 0;
+        throw Templates.unknown("a date or time", pattern.substring(mark), at - mark, NAMES);
     }
 
     private static String part(Part part, String written, Temporal moment, boolean trimmed) {
