@@ -70,9 +70,13 @@ public final class NameCheck {
         } else if (plan instanceof Plan.Writing writing && lacksSample(writing.write(), sought)) {
             checkByItems(writing, sought, arguments);
             return executor;
-        } else if (plan instanceof Plan.Staged
-                || (plan instanceof Plan.CreatingTable creating && creating.filling() != null)) {
-            // A dry run of a write returns no rows for the next part, and a definition has none.
+        } else if (plan instanceof Plan.CreatingTable creating
+                && creating.filling() != null
+                && sought.stream().anyMatch(name -> isRefused(name, false))) {
+            dryRun(creating.filling().query(), sought, arguments);
+            return executor;
+        } else if (plan instanceof Plan.Staged) {
+            // A dry run of a write returns no rows for the next part.
             for (UnsampledName name : sought) {
                 if (isRefused(name, writes)) {
                     throw name.refusal();
