@@ -63,8 +63,7 @@ record ConnectionBlock(SessionConnection connection, Execution execution) implem
     /** A block may write on anything that it has read, so all its reads are those of a write. */
     @Override
     public PreparedQuery prepare(String sql, DeclaredParameters declared) throws BlockFailure {
-        String text = catalog().hasLaggingIndexes() ? sql + StatementCompiler.PART_OF_WRITE : sql;
-        return translating(() -> connection.prepareStrong(text, declared));
+        return translating(() -> connection.prepareStrong(sql + StatementCompiler.PART_OF_WRITE, declared));
     }
 
     @Override

@@ -4,9 +4,12 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.BlockStep;
 import io.partita.parser.syntax.BlockStep.Code;
 import io.partita.planner.binder.definition.VariableType;
+import io.partita.planner.catalog.names.SampleDependency;
+import io.partita.planner.catalog.names.UnsampledName;
 import io.partita.planner.plans.Plan;
 import io.partita.planner.queries.RowCursor;
 import io.partita.planner.queries.memory.MemoryBound;
+import io.partita.planner.statements.PreparedQuery;
 import io.partita.planner.statements.execute.Outcome;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.session.Execution;
@@ -15,9 +18,11 @@ import io.partita.session.block.VariableParameters.Bound;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,6 +35,9 @@ final class BlockStatements {
     private final BlockTarget target;
     private final Execution execution;
     private final VariableParameters parameters;
+    /** The names that a query of the block has used, that none of its items had, and that no statement has assigned since. */
+    private final Set<UnsampledName> unknown = new LinkedHashSet<>();
+
     private int line;
 
     /**
@@ -161,10 +169,21 @@ final class BlockStatements {
                 throw BlockError.NOT_IN_BLOCK.of(
                         "a block cannot control its transaction or hold another DO; write BEGIN … EXCEPTION … END, or several DO statements");
             }
-            return execution.inStep(
-                    bound.query().source().options(),
-                    target.timeZone(),
-                    step -> answer(target.execute(bound.query(), bound.parameters(), step), plan, most, rows));
+            SampleDependency samples = bound.query().samples();
+            unknown.removeIf(name -> name.isAmong(samples.assigned()));
+            if (!unknown.isEmpty() && (PreparedQuery.writesRows(plan) || plan.defines())) {
+                throw unknown.iterator().next().refusalOfLaterWrite();
+            }
+            return execution.inStep(bound.query().source().options(), target.timeZone(), step -> {
+                Answer answer = answer(target.execute(bound.query(), bound.parameters(), step), plan, most, rows);
+                if (!answer.isWrite() && step.tally().itemsRead() > 0) {
+                    bound.query().samples().names().stream()
+                            .filter(name ->
+                                    name.endangersData() && step.warnings().contains(name.warning()))
+                            .forEach(unknown::add);
+                }
+                return answer;
+            });
         });
     }
 

@@ -8,10 +8,12 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.script.NestedComments;
 import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.catalog.DefinitionCheck;
+import io.partita.planner.catalog.names.SampleDependency;
 import io.partita.planner.catalog.names.UnsampledName;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.optimizer.compile.CompiledStatement;
 import io.partita.planner.optimizer.compile.PlanVariants;
+import io.partita.planner.optimizer.compile.StatementCompiler;
 import io.partita.planner.plans.Plan;
 import io.partita.planner.plans.path.PathText;
 import io.partita.planner.queries.access.Contention;
@@ -227,6 +229,11 @@ public final class PreparedQuery {
     public int unknownNames() {
         return compiled.samples().names().size()
                 + compiled.samples().withUndeclaredNames().size();
+    }
+
+    /** The names of the last plan that its samples lack. */
+    public SampleDependency samples() {
+        return compiled.samples();
     }
 
     public List<ParameterDescription> parameters() {
@@ -511,7 +518,7 @@ public final class PreparedQuery {
         return check;
     }
 
-    private static boolean writesRows(Plan plan) {
+    public static boolean writesRows(Plan plan) {
         return plan instanceof Plan.Writing
                 || (plan instanceof Plan.Staged staged && !staged.onlyReads())
                 || plan instanceof Plan.Bulk
@@ -533,7 +540,12 @@ public final class PreparedQuery {
         List<UnsampledName> names = statement.samples().names();
         return names.isEmpty()
                 ? executor
-                : new NameCheck(names, engine.catalog().samples(), executor, execution)
+                : new NameCheck(
+                                names,
+                                engine.catalog().samples(),
+                                executor,
+                                execution,
+                                text.endsWith(StatementCompiler.PART_OF_WRITE))
                         .before(
                                 statement.plan(),
                                 dry -> entries.stream()

@@ -191,6 +191,11 @@ public final class CommonType {
         if (isExtreme && operands.stream().anyMatch(ordered::applies)) {
             return ordered.extreme(DocumentOrder.valueOf(function.symbol()), operands);
         }
+        if (isExtreme && ordered.areTimes(operands)) {
+            return DocumentOrder.VALUE.of(new Scalar.Call(
+                    DocumentOrder.valueOf(function.symbol()),
+                    operands.stream().map(ordered::key).toList()));
+        }
         Scalar ofEnum = isExtreme ? types.enums().extreme(function, operands) : null;
         if (ofEnum != null) {
             return ofEnum;

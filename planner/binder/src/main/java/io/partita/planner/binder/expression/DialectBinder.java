@@ -11,6 +11,7 @@ import io.partita.planner.catalog.column.ColumnRule;
 import io.partita.planner.catalog.system.CatalogFunction;
 import io.partita.planner.values.dialect.DialectOperand;
 import io.partita.planner.values.dialect.TypedInput;
+import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Conversions;
@@ -24,11 +25,11 @@ import io.partita.planner.values.implicit.IntervalStyle;
 import io.partita.planner.values.implicit.PostgresqlText;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.session.Meaning;
-import io.partita.planner.values.type.CatalogForm;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +61,14 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
     Scalar literal(Expression written, AttributeValue value) {
+        if (written instanceof Expression.BinaryLiteral bytes
+                && binding.has(Meaning.STRICT_TYPES)
+                && binding.views().isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "X'…' is a string of bits in PostgreSQL, which Partita lacks; write '\\x…'::bytea for bytes",
+                    bytes.position());
+        }
         Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
         boolean losesForm = unsigned instanceof Expression.NumberLiteral number
                 && value instanceof AttributeValue.NumberValue stored
@@ -292,7 +301,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         }
         return type.isTimestamp()
                 ? new Scalar.Call(DialectFunction.JSON_TIME, List.of(value, DocumentOperands.name(type)))
-                : styled(value);
+                : styled(padded(value));
     }
 
     /** The expression of an index or a check has to give the same text in every session. */
@@ -316,12 +325,22 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** Prepares a scalar for its conversion to text. */
     public Scalar text(Scalar value) {
-        CatalogForm ofCatalog = new ScalarTypes(scope).forms().of(value).catalog();
-        if (ofCatalog != null) {
-            return CatalogFunction.text(value, ofCatalog, binding.catalog());
+        ValueForm form = new ScalarTypes(scope).forms().of(value);
+        if (form.catalog() != null) {
+            return CatalogFunction.text(value, form.catalog(), binding.catalog());
         }
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
             return new ScalarTypes(scope).areOfSqlTables(List.of(value)) ? textOnSqlTables(value) : value;
+        }
+        if (form.scale() > 0
+                && form.element() == null
+                && value instanceof Scalar.Call choice
+                && (choice.function() == ScalarFunctions.CASE || choice.function() == ScalarFunctions.COALESCE)) {
+            // The text has the scale of the branch that is chosen.
+            List<Scalar> texts = new ArrayList<>(choice.operands());
+            CommonType.resultPlaces(choice.function(), texts.size())
+                    .forEach(place -> texts.set(place, Conversions.castOf(text(texts.get(place)), SqlType.STRING)));
+            return new Scalar.Call(choice.function(), texts);
         }
         return padding(value) > 0
                 ? DialectOperand.UNPADDED.of(value)

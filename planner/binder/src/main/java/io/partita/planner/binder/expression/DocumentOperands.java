@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.BindingRefusals;
 import io.partita.planner.binder.type.TypeBoundsBinder;
@@ -118,23 +119,49 @@ public record DocumentOperands(ExpressionBinder expressions) {
     void checkPath(String function, List<Expression> written, List<Scalar> bound) {
         List<Expression> keys = function.startsWith("JSONB_EXTRACT_PATH")
                 ? written.subList(1, written.size())
-                : function.startsWith("JSONB_GET_PATH") ? elements(written.get(1)) : null;
-        if (keys == null
-                || !expressions
-                        .place(bound.get(0))
-                        .knownShape(expressions.binding())
-                        .types()
-                        .contains(AttributeType.M)) {
-            return;
+                : function.startsWith("JSONB_GET_PATH")
+                        ? elements(written.get(1))
+                        : function.startsWith("JSONB_GET") ? written.subList(1, 2) : null;
+        if (keys != null) {
+            checkMembers(
+                    bound.get(0),
+                    keys.stream()
+                            .takeWhile(key -> key instanceof StringLiteral name
+                                    && !name.value().matches("-?[0-9]+"))
+                            .map(key -> ((StringLiteral) key).value())
+                            .toList(),
+                    written.get(0).position());
         }
-        List<Scalar> steps = new ArrayList<>(List.of(bound.get(0)));
-        keys.stream()
-                .takeWhile(key ->
-                        key instanceof StringLiteral name && !name.value().matches("-?[0-9]+"))
-                .forEach(key -> steps.add(new Scalar.Constant(AttributeValue.of(((StringLiteral) key).value()))));
-        expressions
-                .place(new Scalar.Call(ScalarFunctions.STEP, steps))
-                .checkNames(expressions.binding(), List.of(), written.get(0).position());
+    }
+
+    /** Applies the rules for names to a way into a JSON value, if the sample shows a map there. */
+    void checkMembers(Scalar json, List<String> names, Position written) {
+        List<Scalar> steps = new ArrayList<>(List.of(asPath(json)));
+        if (expressions
+                .place(steps.get(0))
+                .knownShape(expressions.binding())
+                .types()
+                .contains(AttributeType.M)) {
+            names.forEach(name -> steps.add(new Scalar.Constant(AttributeValue.of(name))));
+            expressions
+                    .place(new Scalar.Call(ScalarFunctions.STEP, steps))
+                    .checkNames(expressions.binding(), List.of(), written);
+        }
+    }
+
+    /** The path that leads to a JSON value, without the casts on its way. */
+    private static Scalar asPath(Scalar json) {
+        if (!(json instanceof Scalar.Call call)) {
+            return json;
+        } else if (call.function() == ScalarFunctions.STEP
+                || call.function().symbol().equals("JSONB_GET")) {
+            List<Scalar> operands = new ArrayList<>(call.operands());
+            operands.set(0, asPath(operands.get(0)));
+            return new Scalar.Call(ScalarFunctions.STEP, operands);
+        }
+        return call.function() instanceof JsonCoercion || call.function() == ScalarFunctions.CAST
+                ? asPath(call.operands().get(0))
+                : json;
     }
 
     /** The operand of a cast to an array of a type. The dialect {@code sql} leaves the elements of a list as they are. */

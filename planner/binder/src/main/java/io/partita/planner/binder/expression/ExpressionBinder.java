@@ -29,6 +29,7 @@ import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.FoldedCase;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.function.declaration.LibraryFunction;
 import io.partita.planner.values.implicit.IdleCast;
@@ -395,6 +396,18 @@ public final class ExpressionBinder {
                     return element;
                 }
                 warnOfSubscript(base, step.steps().get(0));
+            }
+            if (base.has(part -> part instanceof Scalar.Call cast && cast.function() == ScalarFunctions.CAST)) {
+                documents()
+                        .checkMembers(
+                                base,
+                                step.steps().stream()
+                                        .takeWhile(each -> each instanceof Expression.NameStep && !each.isSubscript())
+                                        .map(each -> ((Expression.NameStep) each)
+                                                .name()
+                                                .text())
+                                        .toList(),
+                                step.position());
             }
             return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());
         }

@@ -5,6 +5,7 @@ import io.partita.planner.binder.context.Binding;
 import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.values.aggregate.AggregateFunction;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.implicit.JsonCoercion;
 import io.partita.planner.values.session.Meaning;
@@ -13,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lets JSON values and arrays be sorted and compared in their {@link DocumentOrder}, where the dialect has it. Undeclared times are sorted by it too. */
+/** Lets JSON values and arrays be sorted and compared in their {@link DocumentOrder}, where the dialect has it. Undeclared times and numbers get their order here too. */
 public record OrderedDocuments(ExpressionBinder expressions) {
     boolean applies(Scalar value) {
         Binding binding = expressions.binding();
@@ -21,11 +22,20 @@ public record OrderedDocuments(ExpressionBinder expressions) {
                 || (binding.has(Meaning.TYPED_ARRAYS) && expressions.isSqlArray(value));
     }
 
+    /** Whether all values are undeclared, and their samples show times. */
+    boolean areTimes(List<Scalar> values) {
+        return values.stream().allMatch(value -> expressions.stored().usual(value) == UsualValue.TIME);
+    }
+
     /** What a value is sorted by. Other values stay unchanged. */
     public Scalar key(Scalar value) {
         return applies(value)
                 ? key(value, value)
-                : expressions.stored().usual(value) == UsualValue.TIME ? DocumentOrder.OF_TIME.of(value) : value;
+                : switch (expressions.stored().usual(value)) {
+                    case TIME -> DocumentOrder.OF_TIME.of(value);
+                    case NUMBER -> StoredValue.NUMBER_IF_FIT.of(value);
+                    case OTHER -> value;
+                };
     }
 
     private Scalar key(Scalar value, Scalar model) {

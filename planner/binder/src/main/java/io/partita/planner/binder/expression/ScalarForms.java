@@ -3,6 +3,7 @@ package io.partita.planner.binder.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.catalog.column.ColumnConversion;
 import io.partita.planner.catalog.system.CatalogFunction;
 import io.partita.planner.values.aggregate.AggregateFunction;
 import io.partita.planner.values.aggregate.RankingFunction;
@@ -32,6 +33,7 @@ import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.implicit.DomainCheck;
 import io.partita.planner.values.implicit.IdleCast;
 import io.partita.planner.values.implicit.StageValue;
+import io.partita.planner.values.implicit.TypedColumn;
 import io.partita.planner.values.implicit.VectorCast;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
@@ -170,6 +172,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 || function instanceof StoredValue
                 || function == Coercion.NUMBER) {
             return operand.apply(0);
+        } else if (function instanceof TypedColumn typed
+                && typed.conversion() instanceof ColumnConversion conversion
+                && typed.resultType() == SqlType.NUMBER) {
+            return ValueForm.of(SqlType.NUMBER, conversion.declared());
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
             return new ValueForm(SqlType.STRING, number(cast, 2));
         }

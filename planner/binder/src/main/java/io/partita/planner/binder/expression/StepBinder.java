@@ -154,6 +154,11 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                             ? AttributeValue.of(index.index())
                             : AttributeValue.of(((NameStep) step).name().text()));
             if (isOperator(step) && isJson(value)) {
+                if (step instanceof NameStep member && !step.isSubscript()) {
+                    expressions
+                            .documents()
+                            .checkMembers(value, List.of(member.name().text()), step.position());
+                }
                 value = step.isSubscript() ? member(value, key) : call("JSONB_GET", List.of(value, key));
             } else if (step.isSubscript()
                     && isArray(value)

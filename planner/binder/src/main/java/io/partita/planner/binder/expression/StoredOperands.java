@@ -177,6 +177,8 @@ final class StoredOperands {
             }
             if (reading != StoredValue.TEXT) {
                 converted.set(place, reading.of(given.get(place)));
+            } else if (asksOrder && variable.stream().anyMatch(each -> usual(each) == UsualValue.NUMBER)) {
+                converted.set(place, UntypedText.of(StoredValue.NUMBER_IF_FIT.of(given.get(place))));
             } else if (asksOrder) {
                 converted.set(
                         place,
@@ -190,12 +192,18 @@ final class StoredOperands {
 
     /**
      * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
-     * by it, and so does a range of a key whose sampled times sort as that text does.
+     * by it, and so does a range of a key whose sampled times sort as that text does. Attributes whose samples have times are ordered as times among themselves.
      */
     List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
         List<Scalar> variable =
                 operands.stream().filter(each -> !each.isConstant()).toList();
         Binding binding = expressions.binding();
+        if (asksOrder && variable.size() > 1 && expressions.orderedDocuments().areTimes(variable)) {
+            Scalar type = new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMP.name()));
+            return operands.stream()
+                    .map(each -> each.isConstant() ? each : ScalarFunctions.TRY_CAST.of(each, type))
+                    .toList();
+        }
         if (variable.size() != 1
                 || !readsItems(variable.get(0))
                 || !binding.options().dialect().isSql()) {
@@ -296,7 +304,8 @@ final class StoredOperands {
     List<Scalar> amongNumbers(List<Scalar> operands) {
         boolean hasNumber = operands.stream()
                 .anyMatch(
-                        each -> (each.isConstant() ? type(each) : types.of(each).stored()) == AttributeType.N);
+                        each -> (each.isConstant() ? type(each) : types.of(each).stored()) == AttributeType.N
+                                || usual(each) == UsualValue.NUMBER);
         return operands.stream()
                 .map(each -> hasNumber && mayVary(each) ? StoredValue.REQUIRED_NUMBER.of(types.named(each)) : each)
                 .toList();

@@ -35,7 +35,7 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
         PathExpression name = (PathExpression) marked.arguments().get(0);
         SqlTable table = Objects.requireNonNull(scope).tableOfStar(name.root());
         if (table != null) {
-            return ofTable(name, table);
+            return table.isSqlTable() ? ofTable(name, table) : scope.wholeItem(name);
         }
         Scalar.Call row = Objects.requireNonNull(scope.row(name));
         return marked.arguments().size() == 1
@@ -66,7 +66,7 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
     /** The row that {@code t} or {@code t.*} stands for. Any other expression stays unchanged. */
     Expression orRow(Expression written) {
         PathExpression name = starred(written);
-        return name == null && !isSqlTable(written) ? written : marked(name == null ? written : name);
+        return name == null && tableCalled(written) == null ? written : marked(name == null ? written : name);
     }
 
     Expression orStarredRow(Expression written) {
@@ -106,12 +106,16 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
     }
 
     private boolean isSqlTable(Expression written) {
-        SqlTable table = scope != null
+        SqlTable table = tableCalled(written);
+        return table != null && table.isSqlTable();
+    }
+
+    private @Nullable SqlTable tableCalled(Expression written) {
+        return scope != null
                         && written instanceof PathExpression path
                         && path.steps().isEmpty()
                 ? scope.tableCalled(path.root())
                 : null;
-        return table != null && table.isSqlTable();
     }
 
     /** The name in {@code t.*}. In PartiQL, a star after a column gives its members, also if a table has the same name. */
@@ -191,6 +195,8 @@ record WholeRows(ExpressionBinder expressions, @Nullable Scope scope) {
                                         each.type().isTimestamp()
                                                         || each.type() == SqlType.INTERVAL
                                                         || each.form().element() == SqlType.INTERVAL
+                                                        || (each.form().type() == SqlType.STRING
+                                                                && each.form().element() == null)
                                                         || each.type() == SqlType.BINARY
                                                         || each.form().element() == SqlType.BINARY
                                                 ? CallSpellings.of("TO_JSONB", column(name, each.name()))

@@ -15,6 +15,7 @@ import io.partita.planner.values.expression.CodedText;
 import io.partita.planner.values.expression.EnumFunction;
 import io.partita.planner.values.expression.FoldedCase;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
@@ -122,10 +123,10 @@ final class OrderBinder {
 
     static void checkOfDistinct(List<SortTerm> order, List<Scalar> outputs, Query query) {
         for (int i = 0; i < order.size(); i++) {
-            Scalar key = CodedText.Order.unordered(
-                    EnumFunction.unordered(DocumentOrder.unordered(order.get(i).value())));
+            Scalar key = CodedText.Order.unordered(EnumFunction.unordered(
+                    DocumentOrder.unordered(StoredValue.stripForm(order.get(i).value()))));
             if (outputs.stream()
-                    .noneMatch(output -> key.equals(output)
+                    .noneMatch(output -> key.equals(StoredValue.stripForm(output))
                             || key.equals(FoldedCase.of(output))
                             || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL))
                             || key.equals(TimeComparison.sortKey(output, SqlType.TIMESTAMPTZ)))) {

@@ -97,6 +97,11 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
+    public Scalar wholeItem(PathExpression name) {
+        return scope.wholeItem(name);
+    }
+
+    @Override
     public @Nullable SqlTable tableOfStar(Identifier name) {
         return scope.tableOfStar(name);
     }

@@ -39,6 +39,11 @@ public interface Scope {
         return null;
     }
 
+    /** The item of the document table that {@link #tableCalled} has found. */
+    default Scalar wholeItem(PathExpression name) {
+        return resolve(name);
+    }
+
     /** The table that a name stands for before {@code .*}, where no column hides it; or null. */
     default @Nullable SqlTable tableOfStar(Identifier name) {
         return null;

@@ -347,6 +347,11 @@ public final class TableScope implements Scope {
     }
 
     @Override
+    public Scalar wholeItem(PathExpression name) {
+        return new Scalar.WholeItem();
+    }
+
+    @Override
     public @Nullable SqlTable tableOfStar(Identifier name) {
         return view == null && isTable(name) ? table : null;
     }

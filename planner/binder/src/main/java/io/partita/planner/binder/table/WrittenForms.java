@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.catalog.column.ColumnConversion;
 import io.partita.planner.catalog.sample.SampledForms;
+import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
@@ -136,6 +137,13 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
      * @param getsTime whether the statement gives an attribute a value of such a type. Other text is a key by its bytes
      */
     public SqlTable withKeySpellings(Predicate<String> getsTime) {
+        if (table.entity() != null) {
+            return table.through(table.entity()
+                    .withFormsOf(new SampledOffsets(
+                            binding.catalog().samples(),
+                            table,
+                            binding.catalog().isOnEngine())));
+        }
         Map<String, List<StringValue>> spellings = new HashMap<>();
         timesOfKey(getsTime).forEach(name -> spellings.put(name, sample().spellingsOfKey(name)));
         spellings.values().removeIf(List::isEmpty);

@@ -159,6 +159,11 @@ final class ConflictScope extends ForwardingScope {
     }
 
     @Override
+    public Scalar wholeItem(PathExpression name) {
+        return isInserted(name) ? ROW : super.wholeItem(name);
+    }
+
+    @Override
     public @Nullable SqlTable tableOfStar(Identifier name) {
         return table.view() == null && isExcluded(new PathExpression(name, List.of(), name.position()))
                 ? table.table()

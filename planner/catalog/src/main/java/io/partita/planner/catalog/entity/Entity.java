@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
@@ -13,6 +14,7 @@ import io.partita.planner.values.expression.ScalarText;
 import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.StoredTime;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.function.FunctionLibrary;
 import io.partita.planner.values.implicit.HiddenMembers;
 import io.partita.planner.values.implicit.TypedColumn;
@@ -55,6 +57,9 @@ public final class Entity {
 
     /** Whether an update makes all attributes again that are outside the primary key. */
     private final boolean repairs;
+
+    /** For an input of the primary key, the forms that items have and that the view does not state. */
+    private final Map<String, List<AttributeValue>> otherForms = new HashMap<>();
 
     /** Each reads pieces as attributes, and comes after the equations of the keys that it reads. */
     private final List<KeyEquation> equations = new ArrayList<>();
@@ -106,6 +111,20 @@ public final class Entity {
     /** The same for REPAIR VIEW. */
     public Entity repairing() {
         return new Entity(rules, key, rules.members(), columns, true);
+    }
+
+    /** The same for a write of new rows, which looks for each of them also in the forms of times that a sample shows. */
+    public Entity withFormsOf(SampledOffsets sample) {
+        Entity spelt = new Entity(rules, key, conjuncts, columns, repairs);
+        for (Scalar typed : rules.typed()) {
+            String input = attributeOf(typed);
+            if (identity().contains(input)
+                    && !Objects.requireNonNull(TypedColumn.of(typed)).forms().isEmpty()) {
+                spelt.otherForms.put(input, sample.otherFormsOf(rules, typed));
+            }
+        }
+        spelt.otherForms.values().removeIf(List::isEmpty);
+        return spelt;
     }
 
     public EntityRules rules() {
@@ -266,24 +285,40 @@ public final class Entity {
 
     /** Whether one row can have several primary keys, because a time in that key is stored in several forms. */
     public boolean hasSeveralKeys() {
-        return identity().stream()
-                .map(this::typeOf)
-                .anyMatch(column -> column != null && column.forms().size() > 1);
+        return !otherForms.isEmpty()
+                || identity().stream()
+                        .map(this::typeOf)
+                        .anyMatch(column -> column != null && column.forms().size() > 1);
     }
 
     /** A stored value, and after it the same time in the other forms of its column. */
     public List<AttributeValue> inAllForms(String attribute, AttributeValue value, Arguments arguments) {
         TypedColumn column = typeOf(attribute);
-        AttributeValue time = column == null || column.forms().size() < 2 ? null : column.tryConvert(value, arguments);
+        List<AttributeValue> sampled = otherForms.getOrDefault(attribute, List.of());
+        AttributeValue time = column == null || column.forms().size() + sampled.size() < 2
+                ? null
+                : column.tryConvert(value, arguments);
         if (time == null) {
             return List.of(value);
         }
         Scalar compared = new Scalar.Constant(TimeValues.ordered(time, arguments));
-        Stream<AttributeValue> others = column.forms().stream()
+        Stream<AttributeValue> others = Stream.concat(
+                        column.forms().stream(),
+                        sampled.stream().filter(form -> !(form instanceof AttributeValue.StringValue)))
                 .map(form -> new StoredTime(List.of(form), StoredTime.Role.EXACT, false)
                         .of(compared)
                         .evaluate(Row.EMPTY, arguments));
-        return Stream.concat(Stream.of(value), others).distinct().toList();
+        List<AttributeValue.StringValue> texts = sampled.stream()
+                .filter(AttributeValue.StringValue.class::isInstance)
+                .map(AttributeValue.StringValue.class::cast)
+                .toList();
+        return Stream.of(
+                        Stream.of(value),
+                        others,
+                        TimeForm.inOtherForms((AttributeValue.StringValue) time, texts, arguments).stream())
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
     }
 
     /** The items of the same row under its other primary keys. */

@@ -10,7 +10,6 @@ import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +103,11 @@ final class MemberSlips {
 
     /** The names to look for in the items that the statement reads. */
     Stream<UnsampledName> checked() {
-        return slips.stream().filter(name -> name.isSlip() || (name.endangersData() && !isAssigned(name.path())));
+        return slips.stream().filter(name -> name.isSlip() || (name.endangersData() && !name.isAmong(assigned)));
     }
 
-    private boolean isAssigned(Path member) {
-        return assigned.stream()
-                .anyMatch(path -> path.attribute().equals(member.attribute())
-                        && (path.isTopLevel() || Collections.indexOfSubList(path.steps(), member.steps()) == 0));
+    /** The members and the unsampled attributes that the statement assigns. */
+    List<Path> assigned() {
+        return assigned;
     }
 }

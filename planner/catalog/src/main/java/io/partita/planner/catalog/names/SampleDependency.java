@@ -1,5 +1,6 @@
 package io.partita.planner.catalog.names;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.catalog.table.SqlTable;
 import java.util.List;
@@ -7,7 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The samples that a plan would profit from if they showed more attributes. Safe to share between threads. */
 public final class SampleDependency {
-    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of(), List.of(), false);
+    public static final SampleDependency NONE =
+            new SampleDependency(List.of(), List.of(), List.of(), List.of(), List.of(), false);
 
     private static final int EARLY_EXECUTIONS = 16;
 
@@ -15,6 +17,7 @@ public final class SampleDependency {
     private final List<SqlTable> followed;
     private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
+    private final List<Path> assigned;
     private final boolean groupsUndeclared;
     private final AtomicLong executions = new AtomicLong();
 
@@ -23,7 +26,9 @@ public final class SampleDependency {
             List<SqlTable> followed,
             List<SqlTable> undeclared,
             List<UnsampledName> names,
+            List<Path> assigned,
             boolean groupsUndeclared) {
+        this.assigned = assigned;
         this.groupsUndeclared = groupsUndeclared;
         this.undeclared = List.copyOf(undeclared);
         this.tables = List.copyOf(tables);
@@ -44,6 +49,11 @@ public final class SampleDependency {
     /** The names to look for in the items that the statement reads. */
     public List<UnsampledName> names() {
         return names;
+    }
+
+    /** Paths that the statement assigns. Among them are all that the sample lacks. */
+    public List<Path> assigned() {
+        return assigned;
     }
 
     /**

@@ -454,15 +454,23 @@ public final class StatementNames {
                                         .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
                                         .limit(MOST_REPORTED)
                                         .map(this::describe)
-                                        .filter(name -> name.endangersData()
-                                                || name.isReported()
-                                                || (name.use() == Use.ASSIGNED
-                                                        && name.tables().stream()
-                                                                .anyMatch(samples::isDenied))),
+                                        .filter(name -> name.endangersData() || name.isReported() || mayMissTwin(name)),
                                 Stream.concat(
                                         members.checked(), strayDots.stream().limit(MOST_REPORTED)))
                         .toList(),
+                Stream.concat(assigned.stream().map(Path::of), members.assigned().stream())
+                        .toList(),
                 groupsUndeclared);
+    }
+
+    /** Whether a written name may be a typo of one that only items outside the sample have. */
+    private boolean mayMissTwin(UnsampledName name) {
+        boolean renames = !assigned.isEmpty() && !removed.isEmpty();
+        return !name.isDeliberate()
+                && name.tables().stream()
+                        .map(incomplete::get)
+                        .anyMatch(table -> samples.isDenied(table.name())
+                                || !(renames || table.isSqlTable() || samples.isWhole(table)));
     }
 
     /** Warns of the attributes that the statement adds to tables that have had only their declared columns. */

@@ -6,6 +6,8 @@ import io.partita.planner.catalog.constraint.RuleText;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.session.Execution.Warning;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,18 @@ public record UnsampledName(
         return isDeliberate ? use == Use.READ && (isSlip || areAllDeclared) : use == Use.READ || use == Use.TESTED;
     }
 
+    /** Whether a write of one of some paths gives it a value. */
+    public boolean isAmong(Collection<Path> assigned) {
+        return assigned.stream()
+                .anyMatch(other -> other.attribute().equals(path.attribute())
+                        && (other.isTopLevel() || Collections.indexOfSubList(other.steps(), path.steps()) == 0));
+    }
+
+    /** Whether it stands for an attribute that differs from it only in case, if an item has one. */
+    public boolean ignoresCase() {
+        return path.isTopLevel() && !name.quoted() && !isDeliberate;
+    }
+
     /** Whether no statement may use the name if it is unknown. */
     public boolean isTypo() {
         return isSlip && !isDeliberate;
@@ -87,6 +101,14 @@ public record UnsampledName(
                 QueryErrorCode.UNKNOWN_COLUMN,
                 absence() + advice() + " If the name is right, " + cure(),
                 name.position());
+    }
+
+    /** The refusal of a write that may depend on an earlier query with this name. */
+    public QueryException refusalOfLaterWrite() {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                "this change may depend on an earlier query: " + absence() + advice() + " If the name is right, "
+                        + cure());
     }
 
     private String cure() {

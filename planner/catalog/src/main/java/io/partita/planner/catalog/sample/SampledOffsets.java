@@ -1,12 +1,14 @@
 package io.partita.planner.catalog.sample;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.catalog.entity.EntityRules;
 import io.partita.planner.catalog.entity.TimeSearch;
 import io.partita.planner.catalog.table.OffsetTimes;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.row.Hidden;
+import java.util.List;
 
 /** Finds times with offsets in the keys of a table whose store does not note them. It takes a sample only when it is asked. */
 public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnEngine) {
@@ -26,6 +28,12 @@ public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnE
     /** How a key can be searched for the times of a typed column of a view. */
     public TimeSearch searchOf(EntityRules rules, Scalar typed) {
         return samples.planned(table, new TimeSearch.Question(rules.members(), typed));
+    }
+
+    /** The forms that sampled members have in such a column, and that their view does not state. */
+    public List<AttributeValue> otherFormsOf(EntityRules rules, Scalar typed) {
+        return samples.planned(
+                table, new TimeSearch.Question.OtherForms(new TimeSearch.Question(rules.members(), typed)));
     }
 
     /** The usual kind of the values at a path of documents. */

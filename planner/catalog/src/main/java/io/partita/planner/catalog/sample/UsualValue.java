@@ -16,7 +16,7 @@ import java.util.function.Function;
 public enum UsualValue {
     /** Some are numbers, and nearly all others spell one. */
     NUMBER,
-    /** All are text, and some are times whose text can sort wrongly. */
+    /** All are text or the numbers of times, and some are times whose text can sort wrongly. */
     TIME,
     OTHER;
 
@@ -26,18 +26,18 @@ public enum UsualValue {
         public UsualValue apply(List<Item> items) {
             List<AttributeValue> values =
                     items.stream().map(path::in).filter(Truth::isKnown).toList();
-            if (values.stream().anyMatch(value -> value.type() == AttributeType.N)) {
-                long numbers = values.stream()
-                        .filter(value -> StoredValue.read(value, AttributeType.N) != null)
-                        .count();
-                return numbers >= SampledForms.AGREEMENT * values.size() ? NUMBER : OTHER;
+            if (values.stream().allMatch(value -> value instanceof StringValue || TimeForm.exampleOf(value) != null)
+                    && values.stream()
+                            .anyMatch(value -> value instanceof StringValue text
+                                    && (TimeForm.exampleOf(text) != null || LooseTimes.exampleOf(text) != null))) {
+                return TIME;
             }
-            return values.stream().allMatch(StringValue.class::isInstance)
-                            && values.stream()
-                                    .map(StringValue.class::cast)
-                                    .anyMatch(text ->
-                                            TimeForm.exampleOf(text) != null || LooseTimes.exampleOf(text) != null)
-                    ? TIME
+            long numbers = values.stream()
+                    .filter(value -> StoredValue.read(value, AttributeType.N) != null)
+                    .count();
+            return values.stream().anyMatch(value -> value.type() == AttributeType.N)
+                            && numbers >= SampledForms.AGREEMENT * values.size()
+                    ? NUMBER
                     : OTHER;
         }
     }

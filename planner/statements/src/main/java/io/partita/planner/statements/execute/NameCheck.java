@@ -34,8 +34,16 @@ public final class NameCheck {
     private final TableSamples samples;
     private final PlanExecutor executor;
     private final Execution execution;
+    private final boolean isPartOfWrite;
 
-    public NameCheck(List<UnsampledName> names, TableSamples samples, PlanExecutor executor, Execution execution) {
+    /** @param isPartOfWrite whether the caller may write on the answer of a query, and so has to hear of every unknown name */
+    public NameCheck(
+            List<UnsampledName> names,
+            TableSamples samples,
+            PlanExecutor executor,
+            Execution execution,
+            boolean isPartOfWrite) {
+        this.isPartOfWrite = isPartOfWrite;
         this.names = names;
         this.samples = samples;
         this.executor = executor;
@@ -58,7 +66,7 @@ public final class NameCheck {
         }
         boolean writes = plan instanceof Plan.Writing || (plan instanceof Plan.Staged staged && !staged.onlyReads());
         List<UnsampledName> sought =
-                names.stream().filter(name -> writes || name.isReported()).toList();
+                names.stream().filter(name -> writes || isReported(name)).toList();
         if (sought.isEmpty()) {
             return executor;
         } else if ((isQuery || plan instanceof Plan.Writing)
@@ -67,7 +75,9 @@ public final class NameCheck {
                                 name -> isRefused(name, writes) || (writes && name.use() == UnsampledName.Use.READ))) {
             dryRun(plan, sought, arguments);
             return executor;
-        } else if (plan instanceof Plan.Writing writing && lacksSample(writing.write(), sought)) {
+        } else if (plan instanceof Plan.Writing writing
+                && changesItems(writing.write())
+                && sought.stream().anyMatch(name -> !name.isDeliberate())) {
             checkByItems(writing, sought, arguments);
             return executor;
         } else if (plan instanceof Plan.CreatingTable creating
@@ -91,17 +101,17 @@ public final class NameCheck {
     }
 
     /** A new row has no item that could show a name. */
-    private boolean lacksSample(WritePlan write, List<UnsampledName> sought) {
-        return !(write instanceof WritePlan.Put || write instanceof WritePlan.PutEach)
-                && samples.isDenied(write.table().name())
-                && sought.stream().anyMatch(name -> !name.isDeliberate());
+    private static boolean changesItems(WritePlan write) {
+        return !(write instanceof WritePlan.Put || write instanceof WritePlan.PutEach);
     }
 
     /** Looks for a typo among the names of the items that a write would change, once for each name. */
     private void checkByItems(
             Plan.Writing plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {
         try {
-            dryRun(plan, sought, arguments);
+            if (!dryRun(plan, sought, arguments)) {
+                return;
+            }
         } catch (QueryException failure) {
             // A user may write items that she may not read.
             if (!failure.isDenial()) {
@@ -115,7 +125,8 @@ public final class NameCheck {
                         samples.learn(plan.write().table().name(), name.path().attribute()));
     }
 
-    private void dryRun(Plan plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {
+    /** Returns whether the plan would change a row, or items have all names. */
+    private boolean dryRun(Plan plan, List<UnsampledName> sought, Function<Execution, List<Arguments>> arguments) {
         Execution dry = execution.child();
         AtomicInteger left = new AtomicInteger(sought.size());
         MissingNames missing = new MissingNames(sought, name -> {
@@ -143,6 +154,7 @@ public final class NameCheck {
             }
         }
         warn(missing.list());
+        return changesRows || left.get() == 0;
     }
 
     private boolean isRefused(UnsampledName name, boolean changesRows) {
@@ -167,6 +179,10 @@ public final class NameCheck {
     }
 
     private void warn(List<UnsampledName> unknown) {
-        unknown.stream().filter(UnsampledName::isReported).forEach(name -> execution.warn(name.warning()));
+        unknown.stream().filter(this::isReported).forEach(name -> execution.warn(name.warning()));
+    }
+
+    private boolean isReported(UnsampledName name) {
+        return name.isReported() || (isPartOfWrite && name.endangersData());
     }
 }

@@ -170,7 +170,7 @@ public enum StoredValue implements ScalarFunction {
                     QueryErrorCode.TYPE_MISMATCH,
                     name + " is " + expected + ", and " + shown(value) + " is none; correct the value");
         }
-        String cure = value instanceof StringValue text && TextReadings.time(text.value()) != null
+        String cure = isTime(value)
                 ? "to compute with times, write CAST(" + written(source) + " AS TIMESTAMPTZ)"
                 : "correct it, or pass over such values with TRY_CAST(" + written(source) + " AS "
                         + SqlType.of(wanted).sqlName() + ")";
@@ -187,7 +187,12 @@ public enum StoredValue implements ScalarFunction {
                 QueryErrorCode.TYPE_MISMATCH,
                 Objects.requireNonNullElse(SourceName.of(source), "an expression")
                         + " has values of several types, such as " + shown(one, other)
-                        + "; say how to compare them, as in TRY_CAST(" + written(source) + " AS NUMBER)");
+                        + "; say how to compare them, as in TRY_CAST(" + written(source)
+                        + (isTime(one) || isTime(other) ? " AS TIMESTAMPTZ)" : " AS NUMBER)"));
+    }
+
+    private static boolean isTime(AttributeValue value) {
+        return value instanceof StringValue text && TextReadings.time(text.value()) != null;
     }
 
     /** The error for a value and its {@link #twin} among the keys of groups or distinct rows. */

@@ -12,6 +12,7 @@ import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.expression.Truth;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.row.ValueOrder;
 import io.partita.planner.values.type.Jsonb;
@@ -28,7 +29,7 @@ public enum DocumentOrder implements ScalarFunction {
     OF_JSON,
     /** The sort key of an array. The second operand names the type of the elements. */
     OF_ARRAY,
-    /** The sort key of text that may be a time. A value of another type is its own key, so that an order notices it. */
+    /** The sort key of a text or number that may be a time. Any other value is its own key, so that an order notices it. */
     OF_TIME,
     /** The value of a sort key. */
     VALUE,
@@ -78,7 +79,7 @@ public enum DocumentOrder implements ScalarFunction {
             case OF_JSON -> pair(whole(value), value);
             case OF_ARRAY -> pair(array(value, SqlType.valueOf(Conversions.name(operands.get(1))), arguments), value);
             case OF_TIME ->
-                value.type() == AttributeType.S
+                value.type() == AttributeType.S || TimeForm.exampleOf(value) != null
                         ? pair(TimeValues.ordered(value, arguments), value)
                         : value.type() == AttributeType.L ? pair(value, value) : value;
             case VALUE -> value instanceof ListValue key ? key.elements().get(1) : value;

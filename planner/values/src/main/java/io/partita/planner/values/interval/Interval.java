@@ -98,14 +98,19 @@ public record Interval(BigDecimal months, BigDecimal days, BigDecimal seconds) {
         return scaled(BigDecimal.ONE, divisor);
     }
 
-    /** Fractions of months become days, and fractions of days become seconds, as in PostgreSQL. */
+    /** Fractions of months become millionths of days, and fractions of days become seconds, as in PostgreSQL. */
     private Interval scaled(BigDecimal factor, BigDecimal divisor) {
         int digits = Math.max(MICROSECOND_DIGITS, seconds.stripTrailingZeros().scale());
         BigDecimal[] newMonths = months.multiply(factor).divideAndRemainder(divisor);
-        BigDecimal[] daysOfMonths = newMonths[1].multiply(MONTH_DAYS).divideAndRemainder(divisor);
+        BigDecimal[] daysOfMonths = newMonths[1]
+                .multiply(MONTH_DAYS)
+                .divide(divisor, MICROSECOND_DIGITS, RoundingMode.HALF_EVEN)
+                .divideAndRemainder(BigDecimal.ONE);
         BigDecimal[] newDays = days.multiply(factor).divideAndRemainder(divisor);
-        Interval rest = ofSeconds(
-                newDays[1].add(daysOfMonths[1]).multiply(DAY_SECONDS).divide(divisor, digits, RoundingMode.HALF_EVEN));
+        Interval rest = ofSeconds(newDays[1]
+                .add(daysOfMonths[1].multiply(divisor))
+                .multiply(DAY_SECONDS)
+                .divide(divisor, digits, RoundingMode.HALF_EVEN));
         return new Interval(
                         newMonths[0],
                         newDays[0].add(daysOfMonths[0]),

@@ -32,7 +32,7 @@ public final class UpdateFailures {
             return QueryException.of(
                     plain.code(),
                     message + ": the item has no such map or list at " + parents
-                            + "; assign {} or [] to it first, or assign it whole",
+                            + "; assign {} or [] to it first, assign it whole, or leave such items out with WHERE … IS NOT NULL",
                     failure);
         } else if (failure.refusalReason() == RefusalReason.MISSING_OPERAND) {
             String operands = names(actions.stream()

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.expression.TextReadings;
+import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.row.Tuple;
 import io.partita.planner.values.session.Execution;
 import java.util.function.Predicate;
@@ -20,7 +21,7 @@ public final class MixedTypes {
     /** A key with more values in doubt counts as held, because each of them doubles the lookups. */
     private static final int MOST_DOUBTS = 8;
 
-    /** For each column the first text in doubt, and the first value of a type that it could stand for. */
+    /** For each column the first text in doubt, and the first value of a type that it could stand for. An order has a second place for times. */
     private @Nullable AttributeValue[] texts;
 
     private @Nullable AttributeValue[] others;
@@ -33,23 +34,28 @@ public final class MixedTypes {
     }
 
     MixedTypes(int width) {
-        this.texts = new AttributeValue[width];
-        this.others = new AttributeValue[width];
+        this.texts = new AttributeValue[2 * width];
+        this.others = new AttributeValue[2 * width];
     }
 
-    /** Fails once a sort key has had both a number and the text of a number. */
+    /** Fails once a sort key has had both a number and the text of a number, or a time both as a number and as text. */
     void checkOrder(int column, Scalar source, @Nullable AttributeValue value) {
-        if (others[column] == null && value instanceof NumberValue) {
-            others[column] = value;
+        checkOrder(2 * column, false, source, value);
+        checkOrder(2 * column + 1, true, source, value);
+    }
+
+    private void checkOrder(int place, boolean ofTimes, Scalar source, @Nullable AttributeValue value) {
+        if (others[place] == null && value instanceof NumberValue && (!ofTimes || TimeForm.exampleOf(value) != null)) {
+            others[place] = value;
             noted++;
-        } else if (texts[column] == null
+        } else if (texts[place] == null
                 && value instanceof StringValue text
-                && TextReadings.number(text.value()) != null) {
-            texts[column] = value;
+                && (ofTimes ? TimeForm.isTime(text) : TextReadings.number(text.value()) != null)) {
+            texts[place] = value;
             noted++;
         }
-        AttributeValue text = texts[column];
-        AttributeValue number = others[column];
+        AttributeValue text = texts[place];
+        AttributeValue number = others[place];
         if (text != null && number != null) {
             throw StoredValue.unordered(source, text, number);
         }

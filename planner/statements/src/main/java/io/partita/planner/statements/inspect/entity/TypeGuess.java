@@ -70,7 +70,12 @@ record TypeGuess(SqlType type, List<AttributeValue> forms, boolean isInKey) {
                                 .filter(value -> value.type() != AttributeType.BOOL && number.converted(value) != null)
                                 .count(),
                         values.size())) {
-            return 2 * numbers >= values.size() ? number : new TypeGuess(SqlType.STRING, List.of(), isInKey);
+            boolean hasCodes = values.stream()
+                    .anyMatch(value -> value instanceof AttributeValue.StringValue text
+                            && text.value().matches("0\\d+"));
+            return 2 * numbers >= values.size() && !hasCodes
+                    ? number
+                    : new TypeGuess(SqlType.STRING, List.of(), isInKey);
         }
         return Stream.of(SqlType.STRING, SqlType.BOOLEAN)
                 .filter(type -> EntitySample.areMost(counts.getOrDefault(type.stored(), 0L), values.size()))

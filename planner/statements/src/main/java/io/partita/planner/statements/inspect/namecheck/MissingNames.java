@@ -41,13 +41,32 @@ public final class MissingNames {
         return attributes;
     }
 
-    /** Removes the names that an item has. */
+    /** Whether a missing name of a table may stand for an attribute in another case. Only whole items show that. */
+    synchronized boolean ignoresCase(String table) {
+        return names.stream()
+                .anyMatch(name -> name.ignoresCase() && name.tables().contains(table));
+    }
+
+    /**
+     * Removes the names that an item has.
+     *
+     * @throws io.partita.planner.values.error.QueryException UNKNOWN_COLUMN if it has one only in another case
+     */
     synchronized void observe(String table, Item item) {
         for (int i = names.size() - 1; i >= 0; i--) {
             UnsampledName name = names.get(i);
-            if (has(item.get(name.path().attribute()), name.path().steps())
-                    && name.tables().contains(table)) {
+            if (!name.tables().contains(table)) {
+                continue;
+            }
+            if (has(item.get(name.path().attribute()), name.path().steps())) {
                 onFound.accept(names.remove(i));
+            } else if (name.ignoresCase() && !name.isSlip()) {
+                for (String attribute : item.attributes().keySet()) {
+                    if (attribute.equalsIgnoreCase(name.name().text())) {
+                        names.set(i, name.asSlipOf(attribute));
+                        throw names.get(i).refusal();
+                    }
+                }
             }
         }
     }

@@ -64,16 +64,24 @@ public final class NameWatchingStore extends ForwardingStore {
 
     @Override
     public Page query(QueryRequest request) {
-        return page(request.table(), request.options(), options -> super.query(request.withOptions(options)));
+        return page(
+                request.table(),
+                request.index(),
+                request.options(),
+                options -> super.query(request.withOptions(options)));
     }
 
     @Override
     public Page scan(ScanRequest request) {
-        return page(request.table(), request.options(), options -> super.scan(request.withOptions(options)));
+        return page(
+                request.table(),
+                request.index(),
+                request.options(),
+                options -> super.scan(request.withOptions(options)));
     }
 
     /** Lets items with a missing name pass the filter of the store, and applies the filter here. */
-    private Page page(String table, ReadOptions options, Function<ReadOptions, Page> read) {
+    private Page page(String table, @Nullable String index, ReadOptions options, Function<ReadOptions, Page> read) {
         List<String> sought = missing.of(table);
         Condition filter = options.filter();
         Set<String> named = attributes(options.projection());
@@ -87,9 +95,11 @@ public final class NameWatchingStore extends ForwardingStore {
         if (sought.isEmpty()) {
             return read.apply(options);
         }
+        // A local index would fetch the attributes that it lacks, for further units.
+        boolean seeksCase = index == null && missing.ignoresCase(table);
         Page page = read.apply(new ReadOptions(
-                filter == null ? null : orAnyOf(filter, sought),
-                isWhole ? options.projection() : projection(named),
+                filter == null || seeksCase ? null : orAnyOf(filter, sought),
+                isWhole || seeksCase ? Projection.ALL : projection(named),
                 false,
                 options.consistent(),
                 options.limit(),
@@ -119,6 +129,9 @@ public final class NameWatchingStore extends ForwardingStore {
 
     /** A projected path that leads nowhere hides its attribute, so that attribute is read whole. */
     private Projection widened(String table, Projection projection) {
+        if (missing.ignoresCase(table)) {
+            return Projection.ALL;
+        }
         for (Path path : projection.paths()) {
             if (!path.isTopLevel() && missing.of(table).contains(path.attribute())) {
                 return projection(attributes(projection));
