@@ -86,7 +86,9 @@ public final class ConstantComparison implements VectorKernel {
     @Override
     public int @Nullable [] trueRows(RowBatch batch) {
         ValueVector vector = operand.of(batch);
-        if (truths[0] + truths[2] == 2 || vector.coding() instanceof ByteCoding || !follows(vector.coding())) {
+        if (text != null && vector.coding() instanceof ByteCoding && truths[0] + truths[2] == 0) {
+            return TextParts.rowsBeginning(vector, text, true);
+        } else if (truths[0] + truths[2] == 2 || vector.coding() instanceof ByteCoding || !follows(vector.coding())) {
             return null;
         }
         long least = truths[0] == 1 ? -FAR : truths[1] == 1 ? firstEqual : firstGreater;

@@ -2,6 +2,7 @@ package io.partita.engine.api.column;
 
 import io.partita.engine.api.encoding.EncodedValues;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,45 @@ public final class TextParts implements VectorKernel {
         }
         EncodedValues values = stored.values();
         return ofTexts(vector, values, row -> hasParts(values.bytes(), values.textStart(row), values.end(row)) ? 1 : 0);
+    }
+
+    @Override
+    public int @Nullable [] trueRows(RowBatch batch) {
+        return parts.length == 2 && parts[1].length == 0 ? rowsBeginning(operand.of(batch), parts[0], false) : null;
+    }
+
+    /**
+     * The rows whose texts begin with some bytes, or null unless all are stored texts. Such a test picks the items of an entity view, so it runs for
+     * every item of a table. It compares eight bytes at once, without a branch.
+     *
+     * @param isWhole whether nothing may follow those bytes
+     */
+    static int @Nullable [] rowsBeginning(ValueVector vector, byte[] beginning, boolean isWhole) {
+        if (!(vector.coding() instanceof ByteCoding stored) || beginning.length == 0) {
+            return null;
+        }
+        EncodedValues values = stored.values();
+        byte[] bytes = values.bytes();
+        long mask = -1L >>> (Byte.SIZE * Math.max(0, Long.BYTES - beginning.length));
+        long first = EncodedValues.wordAt(Arrays.copyOf(beginning, Long.BYTES), 0);
+        long[] codes = vector.codes();
+        int[] rows = BatchArrays.unsetInts(codes.length);
+        int count = 0;
+        for (int row = 0; row < codes.length; row++) {
+            int place = (int) codes[row];
+            if (!ValueVector.isCode(codes[row]) || !values.isText(place)) {
+                return null;
+            }
+            int start = values.textStart(place);
+            int rest = values.end(place) - start - beginning.length;
+            long difference = ((EncodedValues.wordAt(bytes, start) & mask) ^ first)
+                    | (isWhole ? rest : rest >> (Integer.SIZE - 1));
+            rows[count] = row;
+            count += beginning.length <= Long.BYTES
+                    ? (int) (~(difference | -difference) >>> (Long.SIZE - 1))
+                    : difference == 0 && hasAt(bytes, start, beginning) ? 1 : 0;
+        }
+        return BatchArrays.first(rows, count);
     }
 
     private boolean hasParts(byte[] text, int from, int to) {
