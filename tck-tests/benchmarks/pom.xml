@@ -39,6 +39,12 @@
       <artifactId>partita-tck-sql</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-engine-remote</artifactId>
+      <type>test-jar</type>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

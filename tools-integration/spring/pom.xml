@@ -24,5 +24,15 @@
       <version>${spring-data-jdbc.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-jdbc-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

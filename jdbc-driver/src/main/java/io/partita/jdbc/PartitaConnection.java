@@ -57,6 +57,21 @@ public interface PartitaConnection extends Connection {
         return new ConnectionDump(unwrap(SessionConnection.class), progress).write(script, tables, hasRows);
     }
 
+    /** The state that a database in memory had. */
+    interface SavedDatabase {
+        /** Puts its rows, sequences and definitions back. Connections stay open, but none should be in a transaction. */
+        void restore() throws SQLException;
+    }
+
+    /**
+     * Saves what is committed in a database in memory, so that a test can take its changes back.
+     *
+     * @throws SQLException 0AP02 for any other URL, because a restore would also undo the work of other processes
+     */
+    default SavedDatabase saveDatabase() throws SQLException {
+        return SavedMemory.of(unwrap(SessionConnection.class));
+    }
+
     /**
      * Whether statements run in a transaction: after BEGIN, or because autocommit is off.
      *

@@ -194,6 +194,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.HIDE_EXPIRED));
     }
 
+    public void setTemplate(String value) {
+        put(properties, ConnectionProperty.TEMPLATE, value);
+    }
+
+    public String getTemplate() {
+        return get(ConnectionProperty.TEMPLATE);
+    }
+
     public void setThrottle(boolean value) {
         put(properties, ConnectionProperty.THROTTLE, String.valueOf(value));
     }

@@ -136,6 +136,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
             throw refused("the property tablePrefix has at most 100 letters, digits, and the signs _ - and .");
         } else if (!archive.isEmpty() && !rest.startsWith("file:")) {
             throw refused("the property archive is for a database in a directory; a server takes the option --archive");
+        } else if (!settings.text(ConnectionProperty.TEMPLATE).isEmpty() && !rest.startsWith("mem:")) {
+            throw refused("the property template is for a database in memory; elsewhere, write CREATE DATABASE … TEMPLATE");
         } else if (cacheBytes > 0 && !rest.startsWith("file:")) {
             throw refused(
                     "the property storageCacheBytes is for a database in a directory; a server takes the option --storage-cache");

@@ -1,4 +1,5 @@
 package io.partita.jdbc.open;
+import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
@@ -160,13 +161,16 @@ public final class SharedStores {
     }
 
     /** No other connection gets the store before it has its settings. */
-    private static OpenStore open(StoreTarget target, ConnectionSettings creator) {
+    private OpenStore open(StoreTarget target, ConnectionSettings creator) {
         boolean isNew = target instanceof Directory directory
                 ? !directory.readOnly() && !directory.hasDatabase()
                 : !(target instanceof Endpoint);
         OpenStore store = open(target);
         try {
-            if (isNew) {
+            String template = creator.text(ConnectionProperty.TEMPLATE);
+            if (!template.isEmpty()) {
+                DatabaseImage.copy(inMemory(template), store.items(), any -> true);
+            } else if (isNew) {
                 Databases.of(store.items(), "")
                         .found(Map.of(DatabaseSettings.DIALECT, creator.text(ConnectionProperty.DIALECT)));
             }
@@ -175,6 +179,16 @@ public final class SharedStores {
             store.close();
             throw failure;
         }
+    }
+
+    private ItemStore inMemory(String name) {
+        Shared shared = stores.getOrDefault(new NamedMemory(name, false), stores.get(new NamedMemory(name, true)));
+        if (shared == null) {
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE,
+                    "There is no template " + name + "; first create its tables at " + ConnectionUrl.PREFIX + "mem:" + name);
+        }
+        return shared.store().items();
     }
 
     private static OpenStore open(StoreTarget target) {

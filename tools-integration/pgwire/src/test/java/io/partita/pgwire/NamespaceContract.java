@@ -54,6 +54,43 @@ abstract class NamespaceContract {
     }
 
     @Test
+    void aCopyOfATemplateSharesNoLaterWriteSequenceViewOrLock() throws SQLException {
+        assertThat(run(
+                        one,
+                        "CREATE TYPE mood AS ENUM ('sad')",
+                        "CREATE TABLE sales (id SERIAL PRIMARY KEY, code TEXT UNIQUE, item INT REFERENCES stock, m mood)",
+                        "INSERT INTO sales (code, item) VALUES ('a', 1)",
+                        "CREATE VIEW sold AS SELECT count(*) FROM sales",
+                        "CREATE TEMPORARY TABLE scratch (id INT)",
+                        "BEGIN",
+                        "UPDATE stock SET n = 0 WHERE id = 2"))
+                .isEqualTo("#0 #0 #1 #0 #0 #0 #1");
+        assertThat(run(
+                        root,
+                        "CREATE DATABASE twin TEMPLATE Shop",
+                        "CREATE DATABASE twin TEMPLATE shop",
+                        "CREATE DATABASE third TEMPLATE absent"))
+                .isEqualTo("#0 !42P04 !3D000");
+
+        try (Connection twin = connect("twin")) {
+            assertThat(run(
+                            twin,
+                            "UPDATE stock SET n = n + 1 WHERE id = 2 RETURNING n",
+                            "INSERT INTO sales (code, item, m) VALUES ('b', 2, 'sad') RETURNING id",
+                            "INSERT INTO sales (code) VALUES ('a')",
+                            "DELETE FROM stock WHERE id = 1",
+                            "SELECT * FROM sold",
+                            "DROP VIEW sold",
+                            "SELECT * FROM scratch"))
+                    .isEqualTo("7 2 !23505 !23503 2 #0 !42P01");
+            assertThat(run(one, "COMMIT", "SELECT * FROM sold", "INSERT INTO sales (code) VALUES ('b') RETURNING id"))
+                    .isEqualTo("#0 1 2");
+        } finally {
+            assertThat(run(root, "DROP DATABASE twin WITH (FORCE)")).isEqualTo("#0");
+        }
+    }
+
+    @Test
     void aDatabaseHasItsOwnTablesViewsTypesAndLocks() throws SQLException {
         assertThat(run(
                         one,

@@ -1,4 +1,7 @@
 package io.partita.pgwire;
+import static io.partita.pgwire.ServedPorts.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 import io.partita.pgwire.signin.Entrance;
 import io.partita.tck.fixtures.PostgreSqlServer;
@@ -74,6 +77,13 @@ class SessionObjectsTest {
     @Nested
     @Tag("postgresql")
     class AtPostgresql extends ActivityContract {
+        /** PostgreSQL copies no database that is in use. */
+        @Test
+        @Override
+        void aCopyOfATemplateSharesNoLaterWriteSequenceViewOrLock() {
+            assertThat(run(root, "CREATE DATABASE twin TEMPLATE shop")).isEqualTo("!55006");
+        }
+
         private PostgreSqlServer server;
 
         @BeforeAll

@@ -1,4 +1,5 @@
 package io.partita.test;
+import java.util.function.Consumer;
 
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,25 @@ public final class PartitaExtension implements BeforeAllCallback, BeforeEachCall
     private static final ExtensionContext.Namespace SERVERS = ExtensionContext.Namespace.create(PartitaExtension.class);
 
     private @Nullable PartitaTestServer server;
-    private boolean keepsTables;
+    private Consumer<PartitaTestServer> beforeEach = PartitaTestServer::reset;
+    private @Nullable Setup setup;
+
+    /** Creates the tables and rows with which each test begins. */
+    @FunctionalInterface
+    public interface Setup {
+        void fill(PartitaTestServer server) throws Exception;
+    }
 
     /** Deletes only the rows before each test, so that the tables of {@code @BeforeAll} or of a migration stay. Returns this extension. */
     public synchronized PartitaExtension keepingTables() {
-        keepsTables = true;
+        beforeEach = PartitaTestServer::deleteRows;
+        return this;
+    }
+
+    /** Runs a setup, such as the migrations, once when the server starts. Each test begins with the state that it has left. Returns this extension. */
+    public synchronized PartitaExtension startingWith(Setup newSetup) {
+        setup = newSetup;
+        beforeEach = PartitaTestServer::restore;
         return this;
     }
 
@@ -35,8 +50,21 @@ public final class PartitaExtension implements BeforeAllCallback, BeforeEachCall
     public synchronized PartitaTestServer server() {
         if (server == null) {
             server = PartitaTestServer.start();
+            if (setup != null) {
+                fill(server, setup);
+            }
         }
         return server;
+    }
+
+    private void fill(PartitaTestServer started, Setup with) {
+        try {
+            with.fill(started);
+            started.save();
+        } catch (Exception failure) {
+            stop();
+            throw new IllegalStateException("the setup of the test server has failed: " + failure, failure);
+        }
     }
 
     /** See {@link PartitaTestServer#endpoint}. */
@@ -57,11 +85,7 @@ public final class PartitaExtension implements BeforeAllCallback, BeforeEachCall
     @Override
     public synchronized void beforeEach(ExtensionContext context) {
         stopAtEndOf(context);
-        if (keepsTables) {
-            server().deleteRows();
-        } else {
-            server().reset();
-        }
+        beforeEach.accept(server());
     }
 
     /** A store also shows the values of the contexts around it, so the outermost context stops the server. */

@@ -81,6 +81,16 @@ public final class PartitaTestServer implements AutoCloseable {
         run(control::deleteRows);
     }
 
+    /** Remembers the tables, rows, views, sequences and types for {@link #restore}. */
+    public void save() {
+        run(control::save);
+    }
+
+    /** Puts back what {@link #save} has remembered, and drops the tables that were created since. Clients stay connected. */
+    public void restore() {
+        run(control::restore);
+    }
+
     private synchronized void run(Runnable action) {
         if (isClosed) {
             throw new IllegalStateException("the test server at " + address + " is closed; start a new one");

@@ -11,5 +11,9 @@ public interface ServerControl {
 
     void deleteRows();
 
+void save();
+
+void restore();
+
     void stop();
 }

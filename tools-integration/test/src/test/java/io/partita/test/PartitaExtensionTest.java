@@ -36,6 +36,23 @@ class PartitaExtensionTest {
     }
 
     @Nested
+    class WithASetup {
+        @RegisterExtension
+        static final PartitaExtension PARTITA = new PartitaExtension()
+                .startingWith(server -> run(
+                        server.jdbcUrl(),
+                        "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE); INSERT INTO members (mail) VALUES ('a')"));
+
+        @RepeatedTest(3)
+        void beginsWithItsRowsSequencesAndDefinitions() throws SQLException {
+            assertThat(run(PARTITA.jdbcUrl(), "INSERT INTO members (mail) VALUES ('b'); SELECT SUM(id) FROM members"))
+                    .containsExactly("3");
+            assertThat(run(PARTITA.jdbcUrl(), "ALTER TABLE members ADD COLUMN n INT; " + CREATE + ";" + FILL))
+                    .containsExactly("1");
+        }
+    }
+
+    @Nested
     class InAnInstanceField {
         private static final List<PartitaTestServer> USED = new ArrayList<>();
 

@@ -169,7 +169,7 @@ final class DefinitionBuilder {
     private Option option(PartitaParser.DatabaseOptionContext context) {
         String written = context.getChild(context.getChildCount() - 1).getText();
         String value = context.value != null
-                ? name(context.value).text()
+                ? name(context.value).folded().text()
                 : context.STRING() != null ? LiteralBuilder.unquote(written) : written;
         return new Option(
                 name(context.name),

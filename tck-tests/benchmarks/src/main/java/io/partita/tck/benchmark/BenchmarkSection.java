@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 /** The parts of a run, in their order. */
 enum BenchmarkSection {
     START,
-    TESTING,
-    YARDSTICKS,
+    TESTING, SUITE, AMAZON, YARDSTICKS,
     PLANNING,
     REPORTS,
     PROTOCOL,
@@ -46,7 +45,9 @@ enum BenchmarkSection {
         switch (this) {
             case START -> new ColdStart(settings, report).run();
             case TESTING -> TestServerStart.run(settings, report);
-            case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
+            case SUITE -> TestSuites.run(settings, report);
+case AMAZON -> new AmazonRoundTrips(report).run();
+case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();
             case REPORTS -> new ReportQueries(report, directory).run();
             case PROTOCOL -> new Protocol(settings, report, directory).run();

@@ -1,4 +1,6 @@
 package io.partita.test.internal;
+import org.jspecify.annotations.Nullable;
+import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
@@ -30,6 +32,7 @@ public final class InMemoryServer implements ServerControl {
 
     private final ItemStore store = EmbeddedItemStoreProvider.open(new StoreLocation.Memory(), EmbeddedOptions.DEFAULT);
     private final PartitaServer server;
+private @Nullable DatabaseImage saved;
 
     public InMemoryServer() throws IOException {
         try {
@@ -51,17 +54,7 @@ public final class InMemoryServer implements ServerControl {
 
     @Override
     public void reset() {
-        for (String table : store.listTables()) {
-            if (store.backups().window(table) != null) {
-                // Otherwise the drop would leave a backup.
-                store.backups().keepHistory(table, 0);
-            }
-            TableSettings settings = store.definition(table).settings();
-            if (settings.deletionProtected()) {
-                store.updateTable(new TableUpdate.Configure(table, settings.withDeletionProtected(false)));
-            }
-            store.deleteTable(table);
-        }
+        store.listTables().forEach(table -> DatabaseImage.discard(store, table));
         store.backups().list(null).forEach(backup -> store.backups().delete(backup.id()));
     }
 
@@ -73,6 +66,19 @@ public final class InMemoryServer implements ServerControl {
                 deleteItems(store.definition(table));
             }
         }
+    }
+
+    @Override
+    public void save() {
+        saved = DatabaseImage.of(store);
+    }
+
+    @Override
+    public void restore() {
+        if (saved == null) {
+            throw new IllegalStateException("the test server has no saved state; call save() first");
+        }
+        saved.writeTo(store);
     }
 
     /** The store truncates no table that has a stream. */

@@ -1,4 +1,8 @@
 package io.partita.engine.api.gate;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.table.TableSchema;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.draft.ForkName;
@@ -66,6 +70,29 @@ public final class GuardOwners {
     public static TableDefinition withoutGuards(TableDefinition table) {
         Map<String, AttributeValue> rules = new HashMap<>(table.rules());
         rules.keySet().removeAll(List.of(GUARDS, OWNER));
+        return table.withSchema(table.schema().withRules(rules));
+    }
+
+    /** A definition that leaves open which table its guards are for, if the described one holds them. */
+    public static TableDefinition unowned(TableDescription table) {
+        return guardsOf(table.definition(), table.created()) == null ? table.definition() : withOwner(table.definition(), NO_OWNER);
+    }
+
+    /** Lets a table that was created from such a definition hold its guards. */
+    public static TableDescription claim(ItemStore store, TableDescription table) {
+        return NO_OWNER.equals(table.definition().rules().get(OWNER))
+                ? store.updateTable(new TableUpdate.Alter(
+                        table.name(),
+                        table.name(),
+                        withOwner(table.definition(), AttributeValue.of(table.created().toEpochMilli())).schema(),
+                        null,
+                        table.schemaStatus().version()))
+                : table;
+    }
+
+    private static TableDefinition withOwner(TableDefinition table, AttributeValue owner) {
+        Map<String, AttributeValue> rules = new HashMap<>(table.rules());
+        rules.put(OWNER, owner);
         return table.withSchema(table.schema().withRules(rules));
     }
 
@@ -171,16 +198,17 @@ public final class GuardOwners {
      *
      * @throws StoreException VALIDATION if they take the guards of another table
      */
-    public void checkClaim(String table, Map<String, AttributeValue> rules) {
+    public void checkClaim(String table, TableSchema schema) {
+        Map<String, AttributeValue> rules = schema.rules();
+        Predicate<TableDefinition> hasPrefix = other -> GatedTables.prefix(other).equals(schema.options().getOrDefault(TablePrefix.OPTION, ""));
         AttributeValue guards = rules.get(GUARDS);
         AttributeValue owner = rules.getOrDefault(OWNER, NO_OWNER);
         Predicate<TableDefinition> agrees =
                 other -> Objects.equals(guards, other.rules().get(GUARDS))
                         && owner.equals(other.rules().get(OWNER));
         TableDefinition now = store.knownDefinition(table);
-        if (guards != null && !owner.equals(NO_OWNER) && (now == null || !agrees.test(now))) {
-            List<TableDefinition> naming = naming(guards).toList();
-            if (naming.stream()
+        if (guards != null && !owner.equals(NO_OWNER) && (now == null || !agrees.and(hasPrefix).test(now))) {
+            List<TableDefinition> naming = naming(guards).filter(hasPrefix).toList(); if (naming.stream()
                     .anyMatch(other -> !other.name().equals(ForkName.tableOf(table))
                             && !agrees.test(other)
                             && (guards.equals(other.rules().get(GUARDS))

@@ -124,6 +124,11 @@ public record Databases(ItemStore root, String current) {
         return !DEFAULT_NAMES.contains(name) && mark(name, settings);
     }
 
+    /** The tables of a database, under the names that its connections use. */
+    public ItemStore tablesIn(String name) {
+        return PrefixedStore.below(root, prefixOf(name));
+    }
+
     /** Gives the default database of a new store its settings, unless another process has just done so. */
     public void found(Map<String, String> settings) {
         mark(DEFAULT, settings);

@@ -75,6 +75,11 @@ public final class PrefixedStore implements ItemStore {
         return prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix));
     }
 
+    /** The tables of a store under a further prefix. */
+    static ItemStore below(ItemStore store, String more) {
+        return store instanceof PrefixedStore outer ? of(outer.store, outer.prefix.text() + more) : of(store, more);
+    }
+
     TablePrefix prefix() {
         return prefix;
     }

@@ -128,6 +128,13 @@ public final class KnownKeys {
         return shape;
     }
 
+    /** Takes the keys from a description that was read for another purpose. */
+    void note(TableDefinition table) {
+        if (!ForkName.isFork(table.name())) {
+            known.put(table.name(), Shape.of(table));
+        }
+    }
+
     /** Forgets a table that is changed or dropped here. */
     public void forget(String table) {
         known.remove(table);

@@ -1,4 +1,9 @@
 package io.partita.engine.remote.table;
+import io.partita.engine.api.CallLimit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -36,7 +41,13 @@ public final class RecentSchemas {
     /** On a link so slow that each reading arrives too old, the last one is taken. */
     private static final int MOST_READINGS = 3;
 
+    /** How often a writer that waits for a renewal looks whether it has to stop. */
+    private static final int WAIT_MILLIS = 20;
+
     private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+    /** Held during the renewal for a table, so that its other writers wait for that one. */
+    private final Map<String, Lock> renewals = new ConcurrentHashMap<>();
+
     private final Nodes nodes;
     private final SchemaItems items;
     private final Function<String, Long> describe;
@@ -162,11 +173,31 @@ public final class RecentSchemas {
             Reading last = readings.get(table);
             if (last != null && last.version() == version && isWithin(TRUSTED, last.asked())) {
                 return last;
-            } else if (last == null || currentVersion(last) != version) {
+            } else if (last == null || renewedVersion(last) != version) {
                 throw StoreException.schemaChanged(table);
             } else if (count == MOST_READINGS) {
                 return last;
             }
+        }
+    }
+
+    /** The version in a reading that is newer than this one. */
+    private long renewedVersion(Reading last) {
+        String table = last.table().tableName();
+        Lock renewal = renewals.computeIfAbsent(table, name -> new ReentrantLock());
+        try {
+            while (!renewal.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                CallLimit.current().check();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new StoreException(ErrorCode.UNAVAILABLE, "the write was interrupted before it was sent", interrupted);
+        }
+        try {
+            Reading now = Objects.requireNonNull(readings.get(table));
+            return now.asked().equals(last.asked()) || now.version() != last.version() ? currentVersion(now) : now.version();
+        } finally {
+            renewal.unlock();
         }
     }
 

@@ -199,6 +199,9 @@ public final class RemoteTableControl {
         // The record comes first: with a version that is older than the keys, a write is refused and planned again.
         TableDeclarations inCatalog = inCatalog(table);
         software.amazon.awssdk.services.dynamodb.model.TableDescription wire = afterCreation(table);
+        if (wire.tableStatus() == TableStatus.ACTIVE) {
+            knownKeys.note(Descriptions.definition(wire));
+        }
         if (inCatalog == null && wire.tableStatus() == TableStatus.CREATING) {
             SchemaStatus status =
                     new SchemaStatus(0, false, "the table is still being created; wait until it is active");

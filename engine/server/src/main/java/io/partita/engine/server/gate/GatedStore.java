@@ -219,14 +219,14 @@ public final class GatedStore extends ReadThroughStore {
 
     @Override
     public TableDescription createTable(TableDefinition definition) {
-        owners.checkClaim(definition.name(), definition.rules());
+        owners.checkClaim(definition.name(), definition.schema());
         return store.createTable(definition);
     }
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
         if (update instanceof TableUpdate.Alter alter) {
-            owners.checkClaim(alter.table(), alter.schema().rules());
+            owners.checkClaim(alter.table(), alter.schema());
         }
         TableDescription changed = store.updateTable(update);
         catalogWatch().publish();

@@ -26,8 +26,7 @@ final class DatabaseBinder {
     private static final Map<String, String> GIVEN = Map.of(
             "encoding",
             "utf-?8|unicode",
-            "template",
-            "template[01]",
+            
             "connection",
             "-1",
             "allow_connections",
@@ -46,8 +45,15 @@ final class DatabaseBinder {
         if (!Databases.isName(name)) {
             throw Refusal.invalid(Databases.NAME_RULE, create.database().position());
         }
-        create.options().forEach(option -> check(option, binding));
-        return new Plan.CreatingDatabase(name, create.ifNotExists());
+        String template = null;
+        for (Statement.Option option : create.options()) {
+            if (!option.name().text().equalsIgnoreCase("template")) {
+                check(option, binding);
+            } else if (!valueOf(option).matches("(?i)default|template[01]")) {
+                template = valueOf(option);
+            }
+        }
+        return new Plan.CreatingDatabase(name, create.ifNotExists(), template);
     }
 
     static Plan alter(Statement.AlterDatabase alter, Binding binding) {
@@ -99,9 +105,13 @@ final class DatabaseBinder {
                         "there is no " + property + " '" + value + "'; use " + String.join(" or ", choices)));
     }
 
+    private static String valueOf(Statement.Option option) {
+        return ((Expression.StringLiteral) option.value()).value();
+    }
+
     private static void check(Statement.Option option, Binding binding) {
         String name = option.name().text().toLowerCase(Locale.ROOT);
-        String value = ((Expression.StringLiteral) option.value()).value().toLowerCase(Locale.ROOT);
+        String value = valueOf(option).toLowerCase(Locale.ROOT);
         if (name.equals("owner")) {
             binding.warnWithoutEffect("OWNER", "policies decide what a user may do; see 'partita policy'");
         } else if (OF_LOCALE.contains(name)) {
@@ -112,7 +122,7 @@ final class DatabaseBinder {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
                     name + " = " + value
-                            + " is not supported; a new database is empty and has the encoding UTF8, and 'partita copy' fills it from another one",
+                            + " is not supported; leave the option out",
                     option.position());
         }
     }

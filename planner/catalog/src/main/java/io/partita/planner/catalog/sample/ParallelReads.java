@@ -1,7 +1,6 @@
 package io.partita.planner.catalog.sample;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** Reads for several tables at a time. The caller reads too, so a busy or stopped executor only makes it slower. */
+/** Reads for several tables or segments at a time. The caller reads too, so a busy or stopped executor only makes it slower. */
 final class ParallelReads {
     /** Leaves most of the shared workers to statements. */
     private static final int WORKERS = 3;
@@ -19,24 +18,24 @@ final class ParallelReads {
     private ParallelReads() {}
 
     /** The results in order. All reads keep to the caller's {@link CallLimit}, and none begins after a failure. */
-    static <R> List<R> of(List<SqlTable> tables, Function<SqlTable, R> read, Executor executor) {
+    static <T, R> List<R> of(List<T> parts, Function<T, R> read, Executor executor) {
         CallLimit limit = CallLimit.current();
         List<CompletableFuture<R>> results =
-                tables.stream().map(table -> new CompletableFuture<R>()).toList();
+                parts.stream().map(part -> new CompletableFuture<R>()).toList();
         AtomicInteger next = new AtomicInteger();
         Runnable reader = () -> {
-            for (int i = next.getAndIncrement(); i < tables.size(); i = next.getAndIncrement()) {
-                SqlTable table = tables.get(i);
+            for (int i = next.getAndIncrement(); i < parts.size(); i = next.getAndIncrement()) {
+                T part = parts.get(i);
                 try {
                     limit.check();
-                    results.get(i).complete(limit.apply(() -> read.apply(table)));
+                    results.get(i).complete(limit.apply(() -> read.apply(part)));
                 } catch (RuntimeException | Error failure) {
-                    next.set(tables.size());
+                    next.set(parts.size());
                     results.forEach(result -> result.completeExceptionally(failure));
                 }
             }
         };
-        for (int worker = 0; worker < Math.min(WORKERS, tables.size() - 1); worker++) {
+        for (int worker = 0; worker < Math.min(WORKERS, parts.size() - 1); worker++) {
             executor.execute(reader);
         }
         reader.run();

@@ -1,4 +1,6 @@
 package io.partita.planner.catalog.sample;
+import java.util.stream.IntStream;
+import java.util.concurrent.Executor;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.item.Item;
@@ -39,6 +41,16 @@ public final class SampleAllowance {
 
     public boolean isSpent() {
         return affordable(left) == 0;
+    }
+
+    /** Reads one page for each request: all at once if it can pay for whole pages, and otherwise one after the other. */
+    List<Page> scan(ItemStore store, List<ScanRequest> requests, Executor executor) {
+        if (left / requests.size() >= PAGE_UNITS && !store.capabilities().hasEngine()) {
+            return ParallelReads.of(requests, store::scan, executor).stream().map(this::paid).toList();
+        }
+        return IntStream.range(0, requests.size())
+                .mapToObj(place -> scan(store, requests.get(place), requests.size() - place))
+                .toList();
     }
 
     /**

@@ -1,4 +1,5 @@
 package io.partita.planner.catalog.sample;
+import java.util.stream.IntStream;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
@@ -495,9 +496,8 @@ public final class TableSamples {
         Extent extent = Extent.WHOLE;
         SampleAllowance allowance = SampleAllowance.ofThisStatement();
         try {
-            for (int segment = 0; segment < segments; segment++) {
-                Page page = allowance.scan(
-                        store, new ScanRequest(table.name(), null, segment, segments, options), segments - segment);
+            List<ScanRequest> requests = IntStream.range(0, segments).mapToObj(segment -> new ScanRequest(table.name(), null, segment, segments, options)).toList();
+            for (Page page : allowance.scan(store, requests, background)) {
                 items.addAll(page.items());
                 extent = page.lastKey() == null && !allowance.hasCut() ? extent : Extent.PARTIAL;
             }

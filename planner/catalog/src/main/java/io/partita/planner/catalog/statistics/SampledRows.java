@@ -48,7 +48,11 @@ public final class SampledRows {
     /** A larger condition takes too long for all rows. */
     private static final int MOST_NODES = 200;
 
+    /** The pages of a scanned sample. Each ends within an item collection. */
+    private static final int CUT_COLLECTIONS = 4;
+
     private final TableStatistics statistics;
+    private final @Nullable Scalar scannedKey;
     private final int size;
     private final Map<ZonedScalar, Optional<SortedValues>> sorted = new ConcurrentHashMap<>();
 
@@ -62,6 +66,12 @@ public final class SampledRows {
     private record ZonedScalar(Scalar value, @Nullable ZoneId zone) {}
 
     public SampledRows(TableStatistics statistics) {
+        this(statistics, null);
+    }
+
+    /** @param scannedKey the partition key if the sample is a few pages of a scan, and so has neighbours in place of random rows */
+    SampledRows(TableStatistics statistics, @Nullable Scalar scannedKey) {
+        this.scannedKey = scannedKey;
         this.statistics = statistics;
         this.size = statistics.sampled();
     }
@@ -240,7 +250,9 @@ public final class SampledRows {
             }
         }
         // That a value is drawn once says nothing of its rows.
-        return Optional.of(new Variety(
-                keys.length * distinct / (keys.length - once + once / weight()), 1 + (longest - 1) * weight()));
+        double ofRandomRows = keys.length * distinct / (keys.length - once + once / weight());
+        // A scan shows whole item collections, so the rest of the table has other keys.
+        double ofScan = scannedKey != null && expressions.contains(scannedKey) ? (distinct - CUT_COLLECTIONS) * weight() : 0;
+        return Optional.of(new Variety(Math.max(ofRandomRows, ofScan), 1 + (longest - 1) * weight()));
     }
 }

@@ -1,4 +1,6 @@
 package io.partita.planner.catalog.statistics;
+import io.partita.engine.api.expression.Path;
+import io.partita.planner.values.expression.Scalar;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
@@ -158,8 +160,8 @@ public final class StatisticsCache {
             RowSampler sampler = new RowSampler(table.definition());
             items.forEach(sampler::add);
             known = new OfItems(
-                    items, new SampledRows(sampler.statistics(table.size().items(), clock.millis())));
-            slot.ofItems = known;
+                    items, new SampledRows(sampler.statistics(table.size().items(), clock.millis()), new Scalar.Attribute(Path.of(table.definition().key().partition().name()))));
+ slot.ofItems = known;
         }
         return known.sample;
     }

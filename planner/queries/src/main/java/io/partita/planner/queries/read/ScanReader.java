@@ -36,6 +36,9 @@ final class ScanReader {
     /** A table is cut into segments of about this size unless a hint or the session says otherwise. */
     private static final long SEGMENT_BYTES = 32L << 20;
 
+    /** The same where each page is a round trip to Amazon, and no budget or provisioned capacity asks for a slow scan. */
+    private static final long REMOTE_SEGMENT_BYTES = 2L << 20;
+
     /** What a page of 1 MB of small items takes on the heap. */
     private static final long DECODED_PAGE_BYTES = 24L << 20;
 
@@ -211,9 +214,10 @@ final class ScanReader {
         TableDescription.IndexDescription entries =
                 index == null ? null : description.indexes().get(index.name());
         long bytes = (entries == null ? description.size() : entries.size()).bytes();
-        long segments = isReducing() && bytes >= SPLIT_BYTES && !read.isFrugal(scan.table())
+        boolean isFrugal = read.isFrugal(scan.table());
+        long segments = isReducing() && bytes >= SPLIT_BYTES && !isFrugal
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
-                : bytes / SEGMENT_BYTES;
+                : bytes / (isFrugal || read.context().store().capabilities().hasEngine() ? SEGMENT_BYTES : REMOTE_SEGMENT_BYTES);
         int useful = reducesInProcess() ? Math.max(2, Runtime.getRuntime().availableProcessors()) : Integer.MAX_VALUE;
         return (int) Math.max(1, Math.min(Math.min(read.workers().parallelism(), useful), segments));
     }

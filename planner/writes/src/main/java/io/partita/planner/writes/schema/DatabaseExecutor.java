@@ -1,4 +1,5 @@
 package io.partita.planner.writes.schema;
+import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.activity.ActivityReport;
@@ -32,14 +33,22 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
                 drop(drop);
             } else if (plan instanceof Plan.AlteringDatabase alter) {
                 new DatabaseAlteration(databases, alter, execution).execute();
-            } else if (!databases.create(plan.name(), databases.settings().values())
-                    && !((Plan.CreatingDatabase) plan).ifNotExists()) {
+            } else if (plan instanceof Plan.CreatingDatabase creating && !create(creating) && !creating.ifNotExists()) {
                 throw new QueryException(
                         QueryErrorCode.DUPLICATE_DATABASE, "database \"" + plan.name() + "\" already exists");
             }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
+    }
+
+    private boolean create(Plan.CreatingDatabase plan) {
+        if (plan.template() == null) {
+            return databases.create(plan.name(), databases.settings().values());
+        } else if (!databases.exists(plan.template())) {
+            throw QueryException.unknownDatabase(plan.template());
+        }
+        return DatabaseImage.copy(databases, plan.template(), plan.name());
     }
 
     private void drop(Plan.DroppingDatabase plan) {

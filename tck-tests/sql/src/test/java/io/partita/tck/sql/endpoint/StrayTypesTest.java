@@ -57,10 +57,23 @@ final class StrayTypesTest extends DoctoredDatabase {
 
     @ParameterizedTest
     @ValueSource(strings = {"embedded", "server", "amazon"})
-    void anOrderFailsUntilTheAttributeIsDeclared(String store) throws SQLException {
+    void anOrderOfAnOverloadedAttributeFailsIfItMeetsANumberAndTheTextOfOne(String store) throws SQLException {
+        try (Connection connection = bills(store, "'700.5'")) {
+            run(connection, "CREATE TABLE mixed (id NUMBER PARTITION KEY)");
+            run(connection, "INSERT /*+ IN_PARTS */ INTO mixed (id, total) SELECT -n, '#' || n FROM GENERATE_SERIES(1, 600) g (n)");
+            run(connection, "INSERT /*+ IN_PARTS */ INTO mixed SELECT VALUE b FROM bills b");
+            for (String query : ORDERS) {
+                assertRefused(connection, query.replace("bills", "mixed"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded", "server", "amazon"})
+    void anOrderConvertsTheStrayTextAmongNumbers(String store) throws SQLException {
         try (Connection connection = bills(store, "'700.5'")) {
             for (String query : ORDERS) {
-                assertRefused(connection, query);
+                assertThat(run(connection, query)).as(query).containsExactly("700.5");
             }
             for (String query : GROUPINGS) {
                 assertThat(run(connection, query)).as(query).containsExactly("601");

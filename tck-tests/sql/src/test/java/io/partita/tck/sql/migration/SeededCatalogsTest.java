@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A script leaves the rows and the catalog that it leaves in PostgreSQL, and so does a dump of its result. */
+/** A script leaves the rows and the catalog that it leaves in PostgreSQL, and so do a restore, a copy and a dump of its result. */
 @Tag("postgresql")
 @Timeout(1_800)
 class SeededCatalogsTest {
@@ -125,8 +125,16 @@ class SeededCatalogsTest {
                         noted(script.next());
                     }
                 }
+                if (url.startsWith("jdbc:partita:mem:")) {
+                    strayAndRestore(url, round);
+                }
                 survey(migrator);
                 reload();
+            }
+            assertThat(result(migrator, "CREATE DATABASE twin TEMPLATE partita")).as(lastMessage).isNotEqualTo(FAILED);
+            history.append("and a copy; ");
+            try (Connection twin = DriverManager.getConnection(url + "&database=twin")) {
+                survey(twin);
             }
             try (Client source = new Client(url);
                     Client copy = new Client(newDatabase())) {
@@ -143,6 +151,15 @@ class SeededCatalogsTest {
                 history.append("and a dump; ");
                 survey(loader);
             }
+        }
+
+        /** The later rounds show that the restored tables work as before. */
+        private void strayAndRestore(String url, int round) throws SQLException {
+            PartitaConnection.SavedDatabase saved = migrator.unwrap(PartitaConnection.class).saveDatabase();
+            CatalogScript stray = new CatalogScript(new Random(history.length() + (long) round));
+            try (Connection other = DriverManager.getConnection(url)) { for (int step = 0; step < STEPS; step++) { result(other, stray.next()); } }
+            saved.restore();
+            history.append("and a restore; ");
         }
 
         private static void choose(Connection client, String dialect) throws SQLException {

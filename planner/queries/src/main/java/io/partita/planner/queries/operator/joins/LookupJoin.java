@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class LookupJoin implements Cursor<Row> {
     private static final int FIRST_KEYS = 16;
     private static final int MOST_KEYS = BatchGetRequest.MAX_KEYS;
+    /** Where each request is a round trip to Amazon, a batch fills this many of them, which are sent at once. */
+    private static final int REQUESTS_AT_ONCE = 8;
+
     /** The most left rows of a batch, however few keys they have. */
     private static final int MOST_ROWS = 2_000;
 
@@ -54,6 +57,9 @@ public final class LookupJoin implements Cursor<Row> {
     private final List<Tuple> batch = new ArrayList<>();
     private final Set<TupleKey> keys = new LinkedHashSet<>();
     private Cursor<Row> joined = Cursor.empty();
+    /** Whether all rows are wanted of an endpoint for which waiting costs more than working. */
+    private final boolean readsWide;
+
     private int wantedKeys;
     private int wantedRows = MOST_ROWS;
     private long batchBytes;
@@ -94,6 +100,7 @@ public final class LookupJoin implements Cursor<Row> {
         this.cancellationCheck = new CancellationCheck(context.execution());
 
         this.wantedKeys = (int) Math.max(1, Math.min(FIRST_KEYS, demand.items()));
+        this.readsWide = demand.isAll() && !join.keepsOrder() && !context.store().capabilities().hasEngine();
         if (join.keepsOrder() && demand.expected() > 0) {
             wantedKeys = MOST_KEYS;
             wantedRows = Math.min(MOST_ROWS, demand.likely() > 0 ? demand.firstPage() : demand.expected());
@@ -137,7 +144,7 @@ public final class LookupJoin implements Cursor<Row> {
                 && batchBytes <= mostBytes) {
             take(left.next(), key);
         }
-        wantedKeys = Math.min(MOST_KEYS, 2 * wantedKeys);
+        wantedKeys = readsWide ? REQUESTS_AT_ONCE * MOST_KEYS : Math.min(MOST_KEYS, 2 * wantedKeys);
         wantedRows = Math.min(MOST_ROWS, 2 * wantedRows);
         HashJoin whole = join(batch);
         if (join.keepsOrder() && !whole.isOnePass()) {

@@ -1,0 +1,111 @@
+package io.partita.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.tck.fixtures.Eventually;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies and saved states of a database in memory. */
+class TemplatesTest {
+    private final String name = "template-" + UUID.randomUUID();
+    private final String url = "jdbc:partita:mem:" + name;
+    private final String ofCopy = "jdbc:partita:mem:?template=" + name;
+
+    @BeforeEach
+    void migrate() throws SQLException {
+        try (Connection template = DriverManager.getConnection(url + "?dialect=postgresql")) {
+            run(
+                    template,
+                    "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)",
+                    "INSERT INTO members (mail) VALUES ('a')",
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new', deletion_protection = true)",
+                    "INSERT INTO app VALUE {'pk': 'a', 'tags': <<'x'>>}");
+        }
+    }
+
+    /** The first value of the last statement, or null if that returns no rows. */
+    private static String run(Connection connection, String... statements) throws SQLException {
+        String value = null;
+        try (Statement statement = connection.createStatement()) {
+            for (String text : statements) {
+                ResultSet rows = statement.execute(text) ? statement.getResultSet() : null;
+                value = rows != null && rows.next() ? rows.getString(1) : null;
+            }
+        }
+        return value;
+    }
+
+    @Test
+    void copiesHaveTheSettingsAndRowsOfTheTemplateAndShareNothingLater() throws SQLException {
+        try (Connection one = DriverManager.getConnection(ofCopy);
+                Connection other = DriverManager.getConnection(ofCopy);
+                Connection template = DriverManager.getConnection(url)) {
+            assertThat(run(one, "SELECT 7 / 2 FROM app WHERE contains(tags, 'x')")).isEqualTo("3");
+            for (Connection each : List.of(one, other, template)) {
+                each.setAutoCommit(false);
+                assertThat(run(each, "LOCK TABLE members", "INSERT INTO members (mail) VALUES ('b') RETURNING id"))
+                        .isEqualTo("2");
+            }
+            assertThatThrownBy(() -> run(one, "INSERT INTO members (mail) VALUES ('a')"))
+                    .hasFieldOrPropertyWithValue("SQLState", "23505");
+        }
+    }
+
+    @Test
+    void aRestoreBringsBackDroppedTablesAndServesPreparedStatements() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                var count = connection.prepareStatement("SELECT SUM(id) FROM members")) {
+            PartitaConnection.SavedDatabase saved = connection.unwrap(PartitaConnection.class).saveDatabase();
+            for (String change : List.of("DROP TABLE members", "ALTER TABLE members DROP COLUMN mail", "DELETE FROM members")) {
+                run(connection, change, "CREATE DATABASE other", "DELETE FROM app");
+                saved.restore();
+                run(connection, "INSERT INTO members (mail) SELECT pk || '2' FROM app");
+                try (ResultSet rows = count.executeQuery()) {
+                    assertThat(rows.next() ? rows.getInt(1) : 0).as(change).isEqualTo(3);
+                }
+                saved.restore();
+            }
+        }
+    }
+
+    @Test
+    void onlyAKnownDatabaseInMemoryServes(@TempDir Path directory) throws SQLException {
+        assertThatThrownBy(() -> DriverManager.getConnection(ofCopy + "x")).hasMessageContaining("first create its tables");
+        assertThatThrownBy(() -> DriverManager.getConnection("jdbc:partita:file:" + directory + "?template=" + name))
+                .hasMessageContaining("CREATE DATABASE");
+        try (Connection onDisk = DriverManager.getConnection("jdbc:partita:file:" + directory)) {
+            assertThatThrownBy(onDisk.unwrap(PartitaConnection.class)::saveDatabase)
+                    .hasFieldOrPropertyWithValue("SQLState", "0AP02");
+        }
+    }
+
+    /** A thread that had stayed would hold its store. */
+    @Test
+    void aThousandClosedCopiesLeaveNothingBehind() throws Exception {
+        List<WeakReference<Object>> stores = new ArrayList<>();
+        for (int copy = 0; copy < 1_000; copy++) {
+            try (Connection connection = DriverManager.getConnection(ofCopy)) {
+                run(connection, "UPDATE members SET mail = 'c'");
+                stores.add(new WeakReference<>(
+                        connection.unwrap(SessionConnection.class).engine().catalog().databases().root()));
+            }
+        }
+        Eventually.holds(() -> {
+            System.gc();
+            assertThat(stores).filteredOn(store -> store.get() != null).hasSizeLessThanOrEqualTo(1);
+        });
+    }
+}
