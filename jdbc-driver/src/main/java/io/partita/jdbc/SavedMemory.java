@@ -1,11 +1,12 @@
 package io.partita.jdbc;
-import io.partita.jdbc.error.SqlErrors;
+
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.image.DatabaseImage;
+import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
-import io.partita.jdbc.open.StoreTarget;
-import io.partita.engine.api.image.DatabaseImage;
-import io.partita.engine.api.ItemStore;
 import java.sql.SQLException;
 
 /** The saved state of a database in memory. */
@@ -14,9 +15,10 @@ record SavedMemory(ItemStore store, DatabaseImage image) implements PartitaConne
         connection.requireOpen();
         StoreTarget target = connection.url().target();
         if (!(target instanceof StoreTarget.NamedMemory || target instanceof StoreTarget.PrivateMemory)) {
-            throw SqlErrors.of(new QueryException(
-                    QueryErrorCode.NOT_SUPPORTED,
-                    "only a database of jdbc:partita:mem: can be saved and restored; elsewhere, give each test a copy by CREATE DATABASE … TEMPLATE"));
+            throw SqlErrors.of(
+                    new QueryException(
+                            QueryErrorCode.NOT_SUPPORTED,
+                            "only a database of jdbc:partita:mem: can be saved and restored; elsewhere, give each test a copy by CREATE DATABASE … TEMPLATE"));
         }
         ItemStore store = connection.engine().catalog().databases().root();
         try {

@@ -53,7 +53,8 @@ class TemplatesTest {
         try (Connection one = DriverManager.getConnection(ofCopy);
                 Connection other = DriverManager.getConnection(ofCopy);
                 Connection template = DriverManager.getConnection(url)) {
-            assertThat(run(one, "SELECT 7 / 2 FROM app WHERE contains(tags, 'x')")).isEqualTo("3");
+            assertThat(run(one, "SELECT 7 / 2 FROM app WHERE contains(tags, 'x')"))
+                    .isEqualTo("3");
             for (Connection each : List.of(one, other, template)) {
                 each.setAutoCommit(false);
                 assertThat(run(each, "LOCK TABLE members", "INSERT INTO members (mail) VALUES ('b') RETURNING id"))
@@ -68,8 +69,10 @@ class TemplatesTest {
     void aRestoreBringsBackDroppedTablesAndServesPreparedStatements() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 var count = connection.prepareStatement("SELECT SUM(id) FROM members")) {
-            PartitaConnection.SavedDatabase saved = connection.unwrap(PartitaConnection.class).saveDatabase();
-            for (String change : List.of("DROP TABLE members", "ALTER TABLE members DROP COLUMN mail", "DELETE FROM members")) {
+            PartitaConnection.SavedDatabase saved =
+                    connection.unwrap(PartitaConnection.class).saveDatabase();
+            for (String change :
+                    List.of("DROP TABLE members", "ALTER TABLE members DROP COLUMN mail", "DELETE FROM members")) {
                 run(connection, change, "CREATE DATABASE other", "DELETE FROM app");
                 saved.restore();
                 run(connection, "INSERT INTO members (mail) SELECT pk || '2' FROM app");
@@ -83,7 +86,8 @@ class TemplatesTest {
 
     @Test
     void onlyAKnownDatabaseInMemoryServes(@TempDir Path directory) throws SQLException {
-        assertThatThrownBy(() -> DriverManager.getConnection(ofCopy + "x")).hasMessageContaining("first create its tables");
+        assertThatThrownBy(() -> DriverManager.getConnection(ofCopy + "x"))
+                .hasMessageContaining("first create its tables");
         assertThatThrownBy(() -> DriverManager.getConnection("jdbc:partita:file:" + directory + "?template=" + name))
                 .hasMessageContaining("CREATE DATABASE");
         try (Connection onDisk = DriverManager.getConnection("jdbc:partita:file:" + directory)) {
@@ -99,8 +103,12 @@ class TemplatesTest {
         for (int copy = 0; copy < 1_000; copy++) {
             try (Connection connection = DriverManager.getConnection(ofCopy)) {
                 run(connection, "UPDATE members SET mail = 'c'");
-                stores.add(new WeakReference<>(
-                        connection.unwrap(SessionConnection.class).engine().catalog().databases().root()));
+                stores.add(new WeakReference<>(connection
+                        .unwrap(SessionConnection.class)
+                        .engine()
+                        .catalog()
+                        .databases()
+                        .root()));
             }
         }
         Eventually.holds(() -> {

@@ -194,7 +194,11 @@ public enum ConnectionProperty {
             Databases.DEFAULT,
             Allowed.ANY_TEXT,
             "The database of the connection, which CREATE DATABASE has created."),
-    TEMPLATE("template", "", Allowed.ANY_TEXT, "The name of a database in memory, of which a new database in memory begins as a copy."),
+    TEMPLATE(
+            "template",
+            "",
+            Allowed.ANY_TEXT,
+            "The name of a database in memory, of which a new database in memory begins as a copy."),
     TABLE_PREFIX(
             "tablePrefix",
             "",
@@ -433,7 +437,8 @@ public enum ConnectionProperty {
                 || this == EXECUTION
                 || this == VIEWS_FILE
                 || this == WRITE_UNITS_PER_SECOND
-                || this == TABLE_PREFIX || this == TEMPLATE
+                || this == TABLE_PREFIX
+                || this == TEMPLATE
                 || this == DATABASE
                 || EnumSet.range(MIRROR, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);

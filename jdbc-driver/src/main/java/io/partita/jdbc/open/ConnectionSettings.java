@@ -206,7 +206,8 @@ public final class ConnectionSettings {
         ofConnections.addAll(EnumSet.range(ConnectionProperty.MIRROR, ConnectionProperty.MIRROR_READ_RATE));
         Collections.addAll(
                 ofConnections,
-                ConnectionProperty.TABLE_PREFIX, ConnectionProperty.TEMPLATE,
+                ConnectionProperty.TABLE_PREFIX,
+                ConnectionProperty.TEMPLATE,
                 ConnectionProperty.DATABASE,
                 ConnectionProperty.CACHE_STREAMS);
         return ConnectionProperty.listed().stream()

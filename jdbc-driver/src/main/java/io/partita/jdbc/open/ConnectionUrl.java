@@ -137,7 +137,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         } else if (!archive.isEmpty() && !rest.startsWith("file:")) {
             throw refused("the property archive is for a database in a directory; a server takes the option --archive");
         } else if (!settings.text(ConnectionProperty.TEMPLATE).isEmpty() && !rest.startsWith("mem:")) {
-            throw refused("the property template is for a database in memory; elsewhere, write CREATE DATABASE … TEMPLATE");
+            throw refused(
+                    "the property template is for a database in memory; elsewhere, write CREATE DATABASE … TEMPLATE");
         } else if (cacheBytes > 0 && !rest.startsWith("file:")) {
             throw refused(
                     "the property storageCacheBytes is for a database in a directory; a server takes the option --storage-cache");

@@ -1,5 +1,4 @@
 package io.partita.jdbc.open;
-import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
@@ -8,6 +7,7 @@ import io.partita.engine.api.MirrorSource;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.image.DatabaseImage;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.jdbc.open.StoreTarget.Directory;
@@ -186,7 +186,8 @@ public final class SharedStores {
         if (shared == null) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
-                    "There is no template " + name + "; first create its tables at " + ConnectionUrl.PREFIX + "mem:" + name);
+                    "There is no template " + name + "; first create its tables at " + ConnectionUrl.PREFIX + "mem:"
+                            + name);
         }
         return shared.store().items();
     }

@@ -1,7 +1,7 @@
 package io.partita.pgwire;
+
 import static io.partita.pgwire.ServedPorts.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 
 import io.partita.pgwire.signin.Entrance;
 import io.partita.tck.fixtures.PostgreSqlServer;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The contracts of namespaces and of activity, on each way to a database. */
 class SessionObjectsTest {

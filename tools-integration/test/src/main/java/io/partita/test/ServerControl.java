@@ -11,9 +11,9 @@ public interface ServerControl {
 
     void deleteRows();
 
-void save();
+    void save();
 
-void restore();
+    void restore();
 
     void stop();
 }

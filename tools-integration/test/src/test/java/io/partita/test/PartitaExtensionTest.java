@@ -39,9 +39,10 @@ class PartitaExtensionTest {
     class WithASetup {
         @RegisterExtension
         static final PartitaExtension PARTITA = new PartitaExtension()
-                .startingWith(server -> run(
-                        server.jdbcUrl(),
-                        "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE); INSERT INTO members (mail) VALUES ('a')"));
+                .startingWith(
+                        server -> run(
+                                server.jdbcUrl(),
+                                "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE); INSERT INTO members (mail) VALUES ('a')"));
 
         @RepeatedTest(3)
         void beginsWithItsRowsSequencesAndDefinitions() throws SQLException {

@@ -21,7 +21,9 @@ class RestoreDatabaseTest {
             HikariDataSource pool = new HikariDataSource();
             pool.setJdbcUrl("jdbc:partita:mem:restored");
             new JdbcTemplate(pool)
-                    .batchUpdate("CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)", "INSERT INTO members (mail) VALUES ('a')");
+                    .batchUpdate(
+                            "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)",
+                            "INSERT INTO members (mail) VALUES ('a')");
             return pool;
         }
     }
@@ -30,8 +32,9 @@ class RestoreDatabaseTest {
     void beginsWithTheMigratedDatabase(@Autowired DataSource pool) {
         JdbcTemplate jdbc = new JdbcTemplate(pool);
         jdbc.update("INSERT INTO members (mail) VALUES ('b')");
-        assertThat(jdbc.queryForList("SELECT id FROM members ORDER BY id", Integer.class)).containsExactly(1, 2);
+        assertThat(jdbc.queryForList("SELECT id FROM members ORDER BY id", Integer.class))
+                .containsExactly(1, 2);
         jdbc.update("DELETE FROM members WHERE id = 1");
-jdbc.execute("CREATE VIEW mails AS SELECT mail FROM members");
+        jdbc.execute("CREATE VIEW mails AS SELECT mail FROM members");
     }
 }

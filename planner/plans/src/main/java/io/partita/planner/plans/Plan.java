@@ -154,7 +154,8 @@ public sealed interface Plan {
         String name();
     }
 
-    record CreatingDatabase(String name, boolean ifNotExists, @Nullable String template) implements OfDatabase {}
+    record CreatingDatabase(
+            String name, boolean ifNotExists, @Nullable String template) implements OfDatabase {}
 
     /**
      * ALTER DATABASE.

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 /** The parts of a run, in their order. */
 enum BenchmarkSection {
     START,
-    TESTING, SUITE, AMAZON, YARDSTICKS,
+    TESTING,
+    SUITE,
+    AMAZON,
+    YARDSTICKS,
     PLANNING,
     REPORTS,
     PROTOCOL,
@@ -46,8 +49,8 @@ enum BenchmarkSection {
             case START -> new ColdStart(settings, report).run();
             case TESTING -> TestServerStart.run(settings, report);
             case SUITE -> TestSuites.run(settings, report);
-case AMAZON -> new AmazonRoundTrips(report).run();
-case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
+            case AMAZON -> new AmazonRoundTrips(report).run();
+            case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();
             case REPORTS -> new ReportQueries(report, directory).run();
             case PROTOCOL -> new Protocol(settings, report, directory).run();

@@ -1,25 +1,33 @@
 package io.partita.tck.benchmark;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.partita.jdbc.PartitaConnection;
-import java.lang.management.ManagementFactory;
 import java.io.IOException;
-import java.sql.Statement;
-import java.sql.SQLException;
-import java.sql.PreparedStatement;
-import java.sql.DriverManager;
+import java.lang.management.ManagementFactory;
 import java.sql.Connection;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the tests of an application ask of a database in memory, in a fresh JVM and beside H2: a schema, the statements of a mapper, and fresh databases. */
 public final class TestSuites {
     private static final int TABLES = 50;
     private static final int TESTS = 200;
     private static final List<String> FIGURES = List.of(
-            "to the first row", "the schema", "300 statements", "both in a second database", "the whole process so far",
-            "200 tests, each on a copy", "one copy", "200 tests, each restored");
+            "to the first row",
+            "the schema",
+            "300 statements",
+            "both in a second database",
+            "the whole process so far",
+            "200 tests, each on a copy",
+            "one copy",
+            "200 tests, each restored");
 
     /** The number of a table stands for #, and that of its parent for @. */
     private static final List<String> STATEMENTS = List.of(
@@ -50,7 +58,11 @@ public final class TestSuites {
                     useAll(second);
                 }
             }));
-            times.add((double) ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
+            times.add((double) ProcessHandle.current()
+                    .info()
+                    .totalCpuDuration()
+                    .orElseThrow()
+                    .toMillis());
             boolean copies = first.isWrapperFor(PartitaConnection.class);
             times.add(time(() -> onFreshDatabases(url, copies, 3)));
             times.add(time(() -> onFreshDatabases(url, copies, 0)) / TESTS);
@@ -77,7 +89,9 @@ public final class TestSuites {
                 }
             }
             for (int table = 5; table < TABLES; table++) {
-                statement.execute(named("ALTER TABLE entity_# ADD CONSTRAINT entity_#_parent FOREIGN KEY (parent_id) REFERENCES entity_@ (id)", table));
+                statement.execute(named(
+                        "ALTER TABLE entity_# ADD CONSTRAINT entity_#_parent FOREIGN KEY (parent_id) REFERENCES entity_@ (id)",
+                        table));
             }
             for (int table = 0; table < TABLES / 3 + 1; table++) {
                 statement.execute(named("INSERT INTO entity_# (id, code) VALUES (1, 'first')", table));
@@ -118,7 +132,8 @@ public final class TestSuites {
     }
 
     private static void restoring(Connection database) throws SQLException {
-        PartitaConnection.SavedDatabase saved = database.unwrap(PartitaConnection.class).saveDatabase();
+        PartitaConnection.SavedDatabase saved =
+                database.unwrap(PartitaConnection.class).saveDatabase();
         for (int test = 0; test < TESTS; test++) {
             use(database, test, 3);
             saved.restore();
@@ -132,7 +147,8 @@ public final class TestSuites {
             ours.add(inFreshJvm("jdbc:partita:mem:"));
             theirs.add(inFreshJvm("jdbc:h2:mem:"));
         }
-        report.heading("a test suite in a fresh JVM, in ms of processor time, median of " + settings.starts() + "; H2 runs the script for each test");
+        report.heading("a test suite in a fresh JVM, in ms of processor time, median of " + settings.starts()
+                + "; H2 runs the script for each test");
         report.line("  %-28s %9s %9s %6s", "", "H2", "Partita", "ratio");
         for (int place = 0; place < FIGURES.size(); place++) {
             double our = median(ours, place);
@@ -146,13 +162,22 @@ public final class TestSuites {
     }
 
     private static List<Double> inFreshJvm(String url) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", System.getProperty("java.class.path"), TestSuites.class.getName(), url)
+        Process process = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        TestSuites.class.getName(),
+                        url)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        List<String> lines = new String(process.getInputStream().readAllBytes(), UTF_8).lines().toList();
+        List<String> lines = new String(process.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .toList();
         if (process.waitFor() != 0) {
             throw new IOException("the suite has failed at " + url);
         }
-        return Stream.of(lines.get(lines.size() - 1).split(" ")).map(Double::valueOf).toList();
+        return Stream.of(lines.get(lines.size() - 1).split(" "))
+                .map(Double::valueOf)
+                .toList();
     }
 }

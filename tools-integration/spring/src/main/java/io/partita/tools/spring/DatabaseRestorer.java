@@ -26,7 +26,8 @@ public final class DatabaseRestorer extends AbstractTestExecutionListener {
     @Override
     public void beforeTestMethod(TestContext test) throws SQLException {
         List<PartitaConnection.SavedDatabase> databases = new ArrayList<>();
-        for (DataSource source : test.getApplicationContext().getBeansOfType(DataSource.class).values()) {
+        for (DataSource source :
+                test.getApplicationContext().getBeansOfType(DataSource.class).values()) {
             try (Connection connection = source.getConnection()) {
                 if (connection.isWrapperFor(PartitaConnection.class)) {
                     databases.add(connection.unwrap(PartitaConnection.class).saveDatabase());

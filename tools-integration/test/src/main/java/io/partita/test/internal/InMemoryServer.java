@@ -1,19 +1,16 @@
 package io.partita.test.internal;
-import org.jspecify.annotations.Nullable;
-import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.image.DatabaseImage;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
-import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
 import io.partita.engine.server.PartitaServer;
@@ -24,6 +21,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The engine in memory behind the protocol. Only reflection creates it. */
 public final class InMemoryServer implements ServerControl {
@@ -32,7 +30,7 @@ public final class InMemoryServer implements ServerControl {
 
     private final ItemStore store = EmbeddedItemStoreProvider.open(new StoreLocation.Memory(), EmbeddedOptions.DEFAULT);
     private final PartitaServer server;
-private @Nullable DatabaseImage saved;
+    private @Nullable DatabaseImage saved;
 
     public InMemoryServer() throws IOException {
         try {

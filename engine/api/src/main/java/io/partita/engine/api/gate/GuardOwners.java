@@ -1,16 +1,16 @@
 package io.partita.engine.api.gate;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.scope.TablePrefix;
-import io.partita.engine.api.table.TableSchema;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +75,9 @@ public final class GuardOwners {
 
     /** A definition that leaves open which table its guards are for, if the described one holds them. */
     public static TableDefinition unowned(TableDescription table) {
-        return guardsOf(table.definition(), table.created()) == null ? table.definition() : withOwner(table.definition(), NO_OWNER);
+        return guardsOf(table.definition(), table.created()) == null
+                ? table.definition()
+                : withOwner(table.definition(), NO_OWNER);
     }
 
     /** Lets a table that was created from such a definition hold its guards. */
@@ -84,7 +86,10 @@ public final class GuardOwners {
                 ? store.updateTable(new TableUpdate.Alter(
                         table.name(),
                         table.name(),
-                        withOwner(table.definition(), AttributeValue.of(table.created().toEpochMilli())).schema(),
+                        withOwner(
+                                        table.definition(),
+                                        AttributeValue.of(table.created().toEpochMilli()))
+                                .schema(),
                         null,
                         table.schemaStatus().version()))
                 : table;
@@ -200,15 +205,19 @@ public final class GuardOwners {
      */
     public void checkClaim(String table, TableSchema schema) {
         Map<String, AttributeValue> rules = schema.rules();
-        Predicate<TableDefinition> hasPrefix = other -> GatedTables.prefix(other).equals(schema.options().getOrDefault(TablePrefix.OPTION, ""));
+        Predicate<TableDefinition> hasPrefix =
+                other -> GatedTables.prefix(other).equals(schema.options().getOrDefault(TablePrefix.OPTION, ""));
         AttributeValue guards = rules.get(GUARDS);
         AttributeValue owner = rules.getOrDefault(OWNER, NO_OWNER);
         Predicate<TableDefinition> agrees =
                 other -> Objects.equals(guards, other.rules().get(GUARDS))
                         && owner.equals(other.rules().get(OWNER));
         TableDefinition now = store.knownDefinition(table);
-        if (guards != null && !owner.equals(NO_OWNER) && (now == null || !agrees.and(hasPrefix).test(now))) {
-            List<TableDefinition> naming = naming(guards).filter(hasPrefix).toList(); if (naming.stream()
+        if (guards != null
+                && !owner.equals(NO_OWNER)
+                && (now == null || !agrees.and(hasPrefix).test(now))) {
+            List<TableDefinition> naming = naming(guards).filter(hasPrefix).toList();
+            if (naming.stream()
                     .anyMatch(other -> !other.name().equals(ForkName.tableOf(table))
                             && !agrees.test(other)
                             && (guards.equals(other.rules().get(GUARDS))

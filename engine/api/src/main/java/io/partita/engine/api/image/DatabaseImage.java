@@ -1,43 +1,44 @@
 package io.partita.engine.api.image;
-import io.partita.engine.api.scope.Databases;
-import io.partita.engine.api.gate.GuardOwners;
-import java.util.function.Supplier;
-import io.partita.engine.api.request.WriteOutcome;
-import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.request.WriteOptions;
+
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.request.ScanRequest;
-import io.partita.engine.api.request.Page;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.system.TemporarySchema;
-import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.request.SnapshotRequest;
-import io.partita.engine.api.request.Snapshot;
-import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.scope.Databases;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.StreamSettings;
-import io.partita.engine.api.table.TableSettings;
-import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.ItemStore;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSettings;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of a store in one state, with their items. Views, sequences, types and guards are items too, so nothing here knows SQL. An image has no
@@ -62,11 +63,13 @@ public final class DatabaseImage {
     /** An image of all tables that is held in memory. It fails as a copy does. */
     public static DatabaseImage of(ItemStore source) {
         List<Table> kept = new ArrayList<>();
-        read(source, any -> true, image -> image.tables.forEach(
-                table -> {
-    List<List<Item>> pages = table.pages().get().toList();
-    kept.add(new Table(table.definition(), pages::stream));
-}));
+        read(
+                source,
+                any -> true,
+                image -> image.tables.forEach(table -> {
+                    List<List<Item>> pages = table.pages().get().toList();
+                    kept.add(new Table(table.definition(), pages::stream));
+                }));
         return new DatabaseImage(kept, any -> true);
     }
 
@@ -81,7 +84,9 @@ public final class DatabaseImage {
 
     /** Creates a copy of a database, with its settings. Returns false if the name is taken. A copy that fails is dropped. */
     public static boolean copy(Databases databases, String template, String name) {
-        if (!databases.create(name, databases.root().databaseSettings(Databases.prefixOf(template)).values())) {
+        if (!databases.create(
+                name,
+                databases.root().databaseSettings(Databases.prefixOf(template)).values())) {
             return false;
         }
         try {
@@ -105,10 +110,12 @@ public final class DatabaseImage {
         }
         Map<String, TableDefinition> definitions = definitions(source, isMember);
         Snapshot snapshot = source.openSnapshot(new SnapshotRequest(
-                definitions.keySet().stream().collect(Collectors.toMap(name -> name, name -> Set.of())), SnapshotRequest.LONGEST));
+                definitions.keySet().stream().collect(Collectors.toMap(name -> name, name -> Set.of())),
+                SnapshotRequest.LONGEST));
         try {
             if (!definitions.equals(definitions(source, isMember))
-                    || definitions.values().stream().anyMatch(table -> table.schema().isChanging())) {
+                    || definitions.values().stream()
+                            .anyMatch(table -> table.schema().isChanging())) {
                 throw new StoreException(
                         ErrorCode.TRANSACTION_CONFLICT,
                         "A table of the template is being changed; try again when that has ended");
@@ -126,7 +133,8 @@ public final class DatabaseImage {
     }
 
     private static Map<String, TableDefinition> definitions(ItemStore store, Predicate<String> isMember) {
-        return names(store, isMember).stream().collect(Collectors.toMap(name -> name, name -> asNew(store.describeTable(name))));
+        return names(store, isMember).stream()
+                .collect(Collectors.toMap(name -> name, name -> asNew(store.describeTable(name))));
     }
 
     /** Temporary tables and locks belong to the connections that are open. */
@@ -145,9 +153,10 @@ public final class DatabaseImage {
     private static TableDefinition asNew(TableDescription described) {
         TableDefinition table = GuardOwners.unowned(described);
         TableSettings settings = table.settings();
-        return table.withSettings(settings.withStream(StreamSettings.of(settings.stream().view()))
-                .withReplication(Replication.NONE)
-                .withConversions(ConversionHistory.NONE));
+        return table.withSettings(
+                settings.withStream(StreamSettings.of(settings.stream().view()))
+                        .withReplication(Replication.NONE)
+                        .withConversions(ConversionHistory.NONE));
     }
 
     private static Stream<List<Item>> pages(ItemStore store, String table, @Nullable Snapshot snapshot) {
@@ -168,7 +177,9 @@ public final class DatabaseImage {
         Map<String, TableDefinition> wanted = tables.stream()
                 .collect(Collectors.toMap(table -> table.definition().name(), Table::definition));
         Map<String, TableDescription> kept = new HashMap<>();
-        for (String name : names(target, isMember).stream().sorted(Comparator.comparing(table -> !isGuards(table))).toList()) {
+        for (String name : names(target, isMember).stream()
+                .sorted(Comparator.comparing(table -> !isGuards(table)))
+                .toList()) {
             TableDescription present = target.describeTable(name);
             if (asNew(present).equals(wanted.get(name))) {
                 kept.put(name, present);
@@ -183,25 +194,37 @@ public final class DatabaseImage {
             if (present == null) {
                 present = GuardOwners.claim(target, target.createTable(table.definition()));
             } else {
-                pages(target, present.name(), null).flatMap(List::stream).forEach(item -> stored.put(table.definition().key().keyOf(item), item));
+                pages(target, present.name(), null)
+                        .flatMap(List::stream)
+                        .forEach(item -> stored.put(table.definition().key().keyOf(item), item));
             }
             write(target, present, table.pages().get(), stored);
         }
     }
 
     /** The version of the schema tells a server that the constraints of the items have been checked. */
-    private static void write(ItemStore target, TableDescription table, Stream<List<Item>> pages, Map<PrimaryKey, Item> stored) {
-        WriteOptions options = WriteOptions.DEFAULT.withSchemaVersion(table.schemaStatus().version());
-        pages.forEach(page -> send(target, page.stream()
-                .filter(item -> !item.equals(stored.remove(table.definition().key().keyOf(item))))
-                .<WriteRequest>map(item -> new WriteRequest.Put(table.name(), item, options))
-                .toList()));
-        send(target, stored.keySet().stream().<WriteRequest>map(key -> new WriteRequest.Delete(table.name(), key, options)).toList());
+    private static void write(
+            ItemStore target, TableDescription table, Stream<List<Item>> pages, Map<PrimaryKey, Item> stored) {
+        WriteOptions options =
+                WriteOptions.DEFAULT.withSchemaVersion(table.schemaStatus().version());
+        pages.forEach(page -> send(
+                target,
+                page.stream()
+                        .filter(item -> !item.equals(
+                                stored.remove(table.definition().key().keyOf(item))))
+                        .<WriteRequest>map(item -> new WriteRequest.Put(table.name(), item, options))
+                        .toList()));
+        send(
+                target,
+                stored.keySet().stream()
+                        .<WriteRequest>map(key -> new WriteRequest.Delete(table.name(), key, options))
+                        .toList());
     }
 
     private static void send(ItemStore target, List<WriteRequest> writes) {
         for (int from = 0; from < writes.size(); from += BATCH) {
-            target.writeEach(writes.subList(from, Math.min(writes.size(), from + BATCH))).forEach(WriteOutcome::response);
+            target.writeEach(writes.subList(from, Math.min(writes.size(), from + BATCH)))
+                    .forEach(WriteOutcome::response);
         }
     }
 

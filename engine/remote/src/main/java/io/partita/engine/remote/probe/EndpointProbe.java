@@ -93,7 +93,8 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                 product != Product.ALTERNATOR,
                 // Amazon limits requests for tags, so none is spent on what is known.
                 product == Product.AMAZON || product == Product.PARTITA || keepsTags(greeting.table()),
-                product == Product.AMAZON || hasTransactions(), product == Product.PARTITA,
+                product == Product.AMAZON || hasTransactions(),
+                product == Product.PARTITA,
                 false,
                 BatchWriteRequest.MAX_WRITES);
         return new Findings(

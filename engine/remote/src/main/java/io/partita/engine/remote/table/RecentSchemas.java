@@ -1,10 +1,6 @@
 package io.partita.engine.remote.table;
-import io.partita.engine.api.CallLimit;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.TimeUnit;
-import java.util.Objects;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOptions;
@@ -19,7 +15,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -191,11 +191,14 @@ public final class RecentSchemas {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StoreException(ErrorCode.UNAVAILABLE, "the write was interrupted before it was sent", interrupted);
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE, "the write was interrupted before it was sent", interrupted);
         }
         try {
             Reading now = Objects.requireNonNull(readings.get(table));
-            return now.asked().equals(last.asked()) || now.version() != last.version() ? currentVersion(now) : now.version();
+            return now.asked().equals(last.asked()) || now.version() != last.version()
+                    ? currentVersion(now)
+                    : now.version();
         } finally {
             renewal.unlock();
         }

@@ -26,7 +26,6 @@ final class DatabaseBinder {
     private static final Map<String, String> GIVEN = Map.of(
             "encoding",
             "utf-?8|unicode",
-            
             "connection",
             "-1",
             "allow_connections",
@@ -121,8 +120,7 @@ final class DatabaseBinder {
         } else if (!GIVEN.containsKey(name) || !value.matches("default|" + GIVEN.get(name))) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED,
-                    name + " = " + value
-                            + " is not supported; leave the option out",
+                    name + " = " + value + " is not supported; leave the option out",
                     option.position());
         }
     }

@@ -1,6 +1,4 @@
 package io.partita.planner.catalog.sample;
-import java.util.stream.IntStream;
-import java.util.concurrent.Executor;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.item.Item;
@@ -10,6 +8,8 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.planner.values.session.Meter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 
 /** The read units that one sample may take of the budget of its statement. For one thread. */
 public final class SampleAllowance {
@@ -46,7 +46,9 @@ public final class SampleAllowance {
     /** Reads one page for each request: all at once if it can pay for whole pages, and otherwise one after the other. */
     List<Page> scan(ItemStore store, List<ScanRequest> requests, Executor executor) {
         if (left / requests.size() >= PAGE_UNITS && !store.capabilities().hasEngine()) {
-            return ParallelReads.of(requests, store::scan, executor).stream().map(this::paid).toList();
+            return ParallelReads.of(requests, store::scan, executor).stream()
+                    .map(this::paid)
+                    .toList();
         }
         return IntStream.range(0, requests.size())
                 .mapToObj(place -> scan(store, requests.get(place), requests.size() - place))

@@ -1,5 +1,4 @@
 package io.partita.planner.catalog.sample;
-import java.util.stream.IntStream;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
@@ -31,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -496,7 +496,9 @@ public final class TableSamples {
         Extent extent = Extent.WHOLE;
         SampleAllowance allowance = SampleAllowance.ofThisStatement();
         try {
-            List<ScanRequest> requests = IntStream.range(0, segments).mapToObj(segment -> new ScanRequest(table.name(), null, segment, segments, options)).toList();
+            List<ScanRequest> requests = IntStream.range(0, segments)
+                    .mapToObj(segment -> new ScanRequest(table.name(), null, segment, segments, options))
+                    .toList();
             for (Page page : allowance.scan(store, requests, background)) {
                 items.addAll(page.items());
                 extent = page.lastKey() == null && !allowance.hasCut() ? extent : Extent.PARTIAL;

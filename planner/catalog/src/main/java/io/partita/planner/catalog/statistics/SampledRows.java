@@ -252,7 +252,8 @@ public final class SampledRows {
         // That a value is drawn once says nothing of its rows.
         double ofRandomRows = keys.length * distinct / (keys.length - once + once / weight());
         // A scan shows whole item collections, so the rest of the table has other keys.
-        double ofScan = scannedKey != null && expressions.contains(scannedKey) ? (distinct - CUT_COLLECTIONS) * weight() : 0;
+        double ofScan =
+                scannedKey != null && expressions.contains(scannedKey) ? (distinct - CUT_COLLECTIONS) * weight() : 0;
         return Optional.of(new Variety(Math.max(ofRandomRows, ofScan), 1 + (longest - 1) * weight()));
     }
 }

@@ -1,16 +1,16 @@
 package io.partita.planner.catalog.statistics;
-import io.partita.engine.api.expression.Path;
-import io.partita.planner.values.expression.Scalar;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.statistics.RowSampler;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.values.expression.Scalar;
 import java.lang.ref.SoftReference;
 import java.time.InstantSource;
 import java.util.List;
@@ -160,8 +160,12 @@ public final class StatisticsCache {
             RowSampler sampler = new RowSampler(table.definition());
             items.forEach(sampler::add);
             known = new OfItems(
-                    items, new SampledRows(sampler.statistics(table.size().items(), clock.millis()), new Scalar.Attribute(Path.of(table.definition().key().partition().name()))));
- slot.ofItems = known;
+                    items,
+                    new SampledRows(
+                            sampler.statistics(table.size().items(), clock.millis()),
+                            new Scalar.Attribute(
+                                    Path.of(table.definition().key().partition().name()))));
+            slot.ofItems = known;
         }
         return known.sample;
     }

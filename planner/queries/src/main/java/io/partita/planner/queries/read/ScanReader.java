@@ -217,7 +217,10 @@ final class ScanReader {
         boolean isFrugal = read.isFrugal(scan.table());
         long segments = isReducing() && bytes >= SPLIT_BYTES && !isFrugal
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
-                : bytes / (isFrugal || read.context().store().capabilities().hasEngine() ? SEGMENT_BYTES : REMOTE_SEGMENT_BYTES);
+                : bytes
+                        / (isFrugal || read.context().store().capabilities().hasEngine()
+                                ? SEGMENT_BYTES
+                                : REMOTE_SEGMENT_BYTES);
         int useful = reducesInProcess() ? Math.max(2, Runtime.getRuntime().availableProcessors()) : Integer.MAX_VALUE;
         return (int) Math.max(1, Math.min(Math.min(read.workers().parallelism(), useful), segments));
     }

@@ -1,5 +1,4 @@
 package io.partita.planner.writes.schema;
-import io.partita.engine.api.image.DatabaseImage;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.activity.ActivityReport;
@@ -7,6 +6,7 @@ import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.image.DatabaseImage;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.TableDefinition;

@@ -1,29 +1,31 @@
 package io.partita.tck.sql.endpoint;
-import io.partita.tck.sql.preservation.Answers;
+
 import static io.partita.engine.api.item.AttributeValue.of;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.item.Item;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.AmazonImitation;
-import com.google.common.util.concurrent.Uninterruptibles;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
-import java.sql.SQLException;
-import java.sql.DriverManager;
+import io.partita.engine.remote.doctored.Answer;
+import io.partita.tck.sql.preservation.Answers;
 import java.sql.Connection;
-import java.util.concurrent.CountDownLatch;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.IntFunction;
-import java.util.Map;
-import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The requests for which a client waits at Amazon. The imitation holds those back that have to be under way together, so no time is measured. */
 @Tag("ci")
@@ -35,7 +37,9 @@ final class RoundTripsTest {
     private static final AmazonImitation AMAZON = new AmazonImitation(table -> true, false).with((request, service) -> {
         REQUESTS.add(request.operation());
         CountDownLatch others = TOGETHER.get(request.operation());
-        if (others != null && (!request.is("BatchGetItem") || REQUESTS.lastIndexOf("BatchGetItem") > REQUESTS.indexOf("BatchGetItem"))) {
+        if (others != null
+                && (!request.is("BatchGetItem")
+                        || REQUESTS.lastIndexOf("BatchGetItem") > REQUESTS.indexOf("BatchGetItem"))) {
             others.countDown();
             if (!Uninterruptibles.awaitUninterruptibly(others, Duration.ofMinutes(1))) {
                 return Answer.error(400, "ValidationException");
@@ -77,7 +81,9 @@ final class RoundTripsTest {
             REQUESTS.clear();
             TOGETHER.put(operation, new CountDownLatch(together));
             assertThat(Answers.run(connection, query)).isEqualTo(rows);
-            return REQUESTS.stream().filter(each -> each.matches("Query|Scan|BatchGetItem")).toList();
+            return REQUESTS.stream()
+                    .filter(each -> each.matches("Query|Scan|BatchGetItem"))
+                    .toList();
         }
     }
 
@@ -85,7 +91,8 @@ final class RoundTripsTest {
     void aNewConnectionHasItsFirstRowAfterSevenRoundTrips() throws SQLException {
         TOGETHER.put("Scan", new CountDownLatch(4));
         try (Connection connection = DriverManager.getConnection(AMAZON.urlOfAnotherProcess())) {
-            assertThat(Answers.run(connection, "SELECT LENGTH(plate) FROM vans WHERE id = 7")).isEqualTo("2200");
+            assertThat(Answers.run(connection, "SELECT LENGTH(plate) FROM vans WHERE id = 7"))
+                    .isEqualTo("2200");
         }
         assertThat(REQUESTS).filteredOn(operation -> !operation.equals("Scan")).hasSize(6);
     }
@@ -97,13 +104,19 @@ final class RoundTripsTest {
 
     @Test
     void aJoinSendsAllKeysAfterItsFirstBatchAtOnce() throws SQLException {
-        assertThat(requestsOf("SELECT SUM(LENGTH(plate)) FROM parcels p JOIN vans v ON v.id = p.van WHERE depot = 'd'", "BatchGetItem", 3))
+        assertThat(requestsOf(
+                        "SELECT SUM(LENGTH(plate)) FROM parcels p JOIN vans v ON v.id = p.van WHERE depot = 'd'",
+                        "BatchGetItem",
+                        3))
                 .containsExactly("Query", "BatchGetItem", "BatchGetItem", "BatchGetItem", "BatchGetItem");
     }
 
     @Test
     void aJoinQueriesSmallItemCollectionsAndDoesNotScanThem() throws SQLException {
-        assertThat(requestsOf("SELECT COUNT(place) FROM parcels p JOIN scans s ON s.parcel = p.id WHERE depot = 'd' AND id < 60", "Scan", 1))
+        assertThat(requestsOf(
+                        "SELECT COUNT(place) FROM parcels p JOIN scans s ON s.parcel = p.id WHERE depot = 'd' AND id < 60",
+                        "Scan",
+                        1))
                 .containsOnly("Query");
     }
 }

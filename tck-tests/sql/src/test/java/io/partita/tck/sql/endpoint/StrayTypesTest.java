@@ -60,7 +60,9 @@ final class StrayTypesTest extends DoctoredDatabase {
     void anOrderOfAnOverloadedAttributeFailsIfItMeetsANumberAndTheTextOfOne(String store) throws SQLException {
         try (Connection connection = bills(store, "'700.5'")) {
             run(connection, "CREATE TABLE mixed (id NUMBER PARTITION KEY)");
-            run(connection, "INSERT /*+ IN_PARTS */ INTO mixed (id, total) SELECT -n, '#' || n FROM GENERATE_SERIES(1, 600) g (n)");
+            run(
+                    connection,
+                    "INSERT /*+ IN_PARTS */ INTO mixed (id, total) SELECT -n, '#' || n FROM GENERATE_SERIES(1, 600) g (n)");
             run(connection, "INSERT /*+ IN_PARTS */ INTO mixed SELECT VALUE b FROM bills b");
             for (String query : ORDERS) {
                 assertRefused(connection, query.replace("bills", "mixed"));

@@ -131,7 +131,9 @@ class SeededCatalogsTest {
                 survey(migrator);
                 reload();
             }
-            assertThat(result(migrator, "CREATE DATABASE twin TEMPLATE partita")).as(lastMessage).isNotEqualTo(FAILED);
+            assertThat(result(migrator, "CREATE DATABASE twin TEMPLATE partita"))
+                    .as(lastMessage)
+                    .isNotEqualTo(FAILED);
             history.append("and a copy; ");
             try (Connection twin = DriverManager.getConnection(url + "&database=twin")) {
                 survey(twin);
@@ -155,9 +157,14 @@ class SeededCatalogsTest {
 
         /** The later rounds show that the restored tables work as before. */
         private void strayAndRestore(String url, int round) throws SQLException {
-            PartitaConnection.SavedDatabase saved = migrator.unwrap(PartitaConnection.class).saveDatabase();
+            PartitaConnection.SavedDatabase saved =
+                    migrator.unwrap(PartitaConnection.class).saveDatabase();
             CatalogScript stray = new CatalogScript(new Random(history.length() + (long) round));
-            try (Connection other = DriverManager.getConnection(url)) { for (int step = 0; step < STEPS; step++) { result(other, stray.next()); } }
+            try (Connection other = DriverManager.getConnection(url)) {
+                for (int step = 0; step < STEPS; step++) {
+                    result(other, stray.next());
+                }
+            }
             saved.restore();
             history.append("and a restore; ");
         }

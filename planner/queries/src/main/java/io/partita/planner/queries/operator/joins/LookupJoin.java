@@ -100,7 +100,9 @@ public final class LookupJoin implements Cursor<Row> {
         this.cancellationCheck = new CancellationCheck(context.execution());
 
         this.wantedKeys = (int) Math.max(1, Math.min(FIRST_KEYS, demand.items()));
-        this.readsWide = demand.isAll() && !join.keepsOrder() && !context.store().capabilities().hasEngine();
+        this.readsWide = demand.isAll()
+                && !join.keepsOrder()
+                && !context.store().capabilities().hasEngine();
         if (join.keepsOrder() && demand.expected() > 0) {
             wantedKeys = MOST_KEYS;
             wantedRows = Math.min(MOST_ROWS, demand.likely() > 0 ? demand.firstPage() : demand.expected());
