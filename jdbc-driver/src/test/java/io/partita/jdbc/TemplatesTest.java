@@ -31,7 +31,7 @@ class TemplatesTest {
                     template,
                     "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)",
                     "INSERT INTO members (mail) VALUES ('a')",
-                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new', deletion_protection = true)",
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
                     "INSERT INTO app VALUE {'pk': 'a', 'tags': <<'x'>>}");
         }
     }

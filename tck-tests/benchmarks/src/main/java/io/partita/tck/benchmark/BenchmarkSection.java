@@ -48,7 +48,7 @@ enum BenchmarkSection {
         switch (this) {
             case START -> new ColdStart(settings, report).run();
             case TESTING -> TestServerStart.run(settings, report);
-            case SUITE -> TestSuites.run(settings, report);
+            case SUITE -> TestSuites.run(report);
             case AMAZON -> new AmazonRoundTrips(report).run();
             case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();

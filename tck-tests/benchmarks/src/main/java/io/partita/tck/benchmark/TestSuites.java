@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class TestSuites {
     private static final int TABLES = 50;
     private static final int TESTS = 200;
+    private static final int STARTS = 3;
     private static final List<String> FIGURES = List.of(
             "to the first row",
             "the schema",
@@ -140,14 +141,14 @@ public final class TestSuites {
         }
     }
 
-    static void run(Settings settings, Report report) throws IOException, InterruptedException {
+    static void run(Report report) throws IOException, InterruptedException {
         List<List<Double>> ours = new ArrayList<>();
         List<List<Double>> theirs = new ArrayList<>();
-        for (int start = 0; start < settings.starts(); start++) {
+        for (int start = 0; start < STARTS; start++) {
             ours.add(inFreshJvm("jdbc:partita:mem:"));
             theirs.add(inFreshJvm("jdbc:h2:mem:"));
         }
-        report.heading("a test suite in a fresh JVM, in ms of processor time, median of " + settings.starts()
+        report.heading("a test suite in a fresh JVM, in ms of processor time, median of " + STARTS
                 + "; H2 runs the script for each test");
         report.line("  %-28s %9s %9s %6s", "", "H2", "Partita", "ratio");
         for (int place = 0; place < FIGURES.size(); place++) {
