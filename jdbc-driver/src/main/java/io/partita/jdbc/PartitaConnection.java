@@ -64,9 +64,9 @@ public interface PartitaConnection extends Connection {
     }
 
     /**
-     * Saves what is committed in a database in memory, so that a test can take its changes back.
+     * Saves what is committed in the database of this connection, so that a test can take its changes back.
      *
-     * @throws SQLException 0AP02 for any other URL, because a restore would also undo the work of other processes
+     * @throws SQLException 0AP02 unless it is in memory, because a restore would also undo the work of other processes
      */
     default SavedDatabase saveDatabase() throws SQLException {
         return SavedMemory.of(unwrap(SessionConnection.class));

@@ -31,7 +31,7 @@ class TemplatesTest {
                     template,
                     "CREATE TABLE members (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)",
                     "INSERT INTO members (mail) VALUES ('a')",
-                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new', ttl = 'until')",
                     "INSERT INTO app VALUE {'pk': 'a', 'tags': <<'x'>>}");
         }
     }
@@ -73,7 +73,7 @@ class TemplatesTest {
                     connection.unwrap(PartitaConnection.class).saveDatabase();
             for (String change :
                     List.of("DROP TABLE members", "ALTER TABLE members DROP COLUMN mail", "DELETE FROM members")) {
-                run(connection, change, "CREATE DATABASE other", "DELETE FROM app");
+                run(connection, change, "CREATE DATABASE IF NOT EXISTS other", "DROP TABLE app");
                 saved.restore();
                 run(connection, "INSERT INTO members (mail) SELECT pk || '2' FROM app");
                 try (ResultSet rows = count.executeQuery()) {
@@ -81,6 +81,9 @@ class TemplatesTest {
                 }
                 saved.restore();
             }
+            assertThat(run(connection, "SHOW CREATE TABLE app")).contains("'until'");
+            assertThat(run(connection, "SELECT datname FROM pg_database WHERE datname = 'other'"))
+                    .isEqualTo("other");
         }
     }
 

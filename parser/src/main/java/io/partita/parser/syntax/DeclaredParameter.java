@@ -9,4 +9,7 @@ package io.partita.parser.syntax;
  */
 public record DeclaredParameter(String name, String type, int scale) {
     public static final DeclaredParameter OPEN = new DeclaredParameter("", "", 0);
+
+    /** The type of a value from a document, which is converted where it is compared as its attribute would be. It makes no cast. */
+    public static final String STORED = "ANY";
 }

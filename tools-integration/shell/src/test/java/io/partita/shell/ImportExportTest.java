@@ -285,7 +285,7 @@ class ImportExportTest {
         execute("INSERT INTO things (id, v) SELECT n, 1 FROM generate_series(1, 3000) g (n)");
         Matcher last = Pattern.compile("\"id\":(\\d+)").matcher(items("things").get(2_999));
         assertThat(last.find()).isTrue();
-        execute("UPDATE things SET rare = 7 WHERE id = " + last.group(1));
+        execute("UPSERT INTO things VALUE {'id': " + last.group(1) + ", 'v': 1, 'rare': 7}");
         Path file = directory.resolve("out.csv");
 
         assertThat(run("export", "--url", url, "--query", "SELECT *, 1 AS one FROM things", "--output", file))

@@ -178,7 +178,7 @@ public final class LiteralBuilder {
         DeclaredParameter declared = builders.declared(index);
         Position position = source.position(token);
         Parameter parameter = new Parameter(index, declared, position);
-        return declared.type().isEmpty()
+        return declared.type().isEmpty() || declared.type().equals(DeclaredParameter.STORED)
                 ? parameter
                 : new Expression.Cast(
                         parameter, StatementReader.type(declared.type()).at(position), false, position);

@@ -111,7 +111,11 @@ record BlockValue(
                 value instanceof AttributeValue.NumberValue && column.type() == SqlType.NUMBER && type != null;
         return new DeclaredParameter(
                 name,
-                isInstant() ? "TIMESTAMPTZ" : Objects.requireNonNullElse(type, ""),
+                isInstant()
+                        ? "TIMESTAMPTZ"
+                        : Objects.requireNonNullElse(
+                                type,
+                                value != null && column.certainType() == SqlType.ANY ? DeclaredParameter.STORED : ""),
                 showsScale ? column.form().scale() : 0);
     }
 

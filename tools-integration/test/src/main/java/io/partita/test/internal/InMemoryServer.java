@@ -68,7 +68,7 @@ public final class InMemoryServer implements ServerControl {
 
     @Override
     public void save() {
-        saved = DatabaseImage.of(store);
+        saved = DatabaseImage.of(store, any -> true);
     }
 
     @Override

@@ -53,24 +53,26 @@ public final class DatabaseImage {
 
     private final Predicate<String> isMember;
 
-    private record Table(TableDefinition definition, Supplier<Stream<List<Item>>> pages) {}
+    /** @param expiry the attribute by which its items expire, or null */
+    private record Table(
+            TableDefinition definition, @Nullable String expiry, Supplier<Stream<List<Item>>> pages) {}
 
     private DatabaseImage(List<Table> tables, Predicate<String> isMember) {
         this.tables = tables;
         this.isMember = isMember;
     }
 
-    /** An image of all tables that is held in memory. It fails as a copy does. */
-    public static DatabaseImage of(ItemStore source) {
+    /** An image of some tables that is held in memory. It fails as a copy does. */
+    public static DatabaseImage of(ItemStore source, Predicate<String> isMember) {
         List<Table> kept = new ArrayList<>();
         read(
                 source,
-                any -> true,
+                isMember,
                 image -> image.tables.forEach(table -> {
                     List<List<Item>> pages = table.pages().get().toList();
-                    kept.add(new Table(table.definition(), pages::stream));
+                    kept.add(new Table(table.definition(), table.expiry(), pages::stream));
                 }));
-        return new DatabaseImage(kept, any -> true);
+        return new DatabaseImage(kept, isMember);
     }
 
     /**
@@ -124,7 +126,10 @@ public final class DatabaseImage {
                     definitions.values().stream()
                             .filter(table -> isGuards(table.name()) || !SystemTable.isPassing(table.name()))
                             .sorted(Comparator.comparing(table -> isGuards(table.name())))
-                            .map(table -> new Table(table, () -> pages(source, table.name(), snapshot)))
+                            .map(table -> new Table(
+                                    table,
+                                    source.timeToLive(table.name()).attribute(),
+                                    () -> pages(source, table.name(), snapshot)))
                             .toList(),
                     isMember));
         } finally {
@@ -199,6 +204,13 @@ public final class DatabaseImage {
                         .forEach(item -> stored.put(table.definition().key().keyOf(item), item));
             }
             write(target, present, table.pages().get(), stored);
+            String expiry = target.timeToLive(present.name()).attribute();
+            if (expiry != null && !expiry.equals(table.expiry())) {
+                target.updateTable(new TableUpdate.SwitchTimeToLive(present.name(), expiry, false));
+            }
+            if (table.expiry() != null && !table.expiry().equals(expiry)) {
+                target.updateTable(new TableUpdate.SwitchTimeToLive(present.name(), table.expiry(), true));
+            }
         }
     }
 

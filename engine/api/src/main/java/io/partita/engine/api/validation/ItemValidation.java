@@ -16,6 +16,7 @@ import io.partita.engine.api.item.NumberList;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -213,6 +214,11 @@ public final class ItemValidation {
 
     /** Refuses an item that does not fit an index. */
     public static void checkIndexKey(TableDefinition table, IndexDefinition index, Item item) {
+        if (table.tags().containsKey(TableSchema.MIRROR)) {
+            // The source knows nothing of this index. It leaves an unfit item out, as it does one that is older than
+            // itself.
+            return;
+        }
         for (KeyAttribute attribute : index.key().attributes()) {
             AttributeValue value = item.get(attribute.name());
             if (isAbsent(table, value) || table.key().contains(attribute.name())) {

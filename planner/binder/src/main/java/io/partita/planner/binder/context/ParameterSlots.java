@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
 public final class ParameterSlots {
+    private final Set<Scalar> stored = new HashSet<>();
     private final Set<Scalar> variables = new HashSet<>();
     private static final ParameterDescription UNKNOWN =
             new ParameterDescription(SqlType.ANY, null, false, null, false, null, null);
@@ -61,6 +62,11 @@ public final class ParameterSlots {
                 : new Scalar.Call(
                         new IdleCast(type, type == SqlType.NUMBER ? ValueForm.decimal(0) : ValueForm.of(type)),
                         List.of(argument));
+    }
+
+    /** The parameters that stand for values of documents. The caller may add to them. */
+    public Set<Scalar> stored() {
+        return stored;
     }
 
     /** The slot of a parameter. */

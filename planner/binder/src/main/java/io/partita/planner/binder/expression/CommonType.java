@@ -194,7 +194,7 @@ public final class CommonType {
         if (isExtreme && ordered.areTimes(operands)) {
             return DocumentOrder.VALUE.of(new Scalar.Call(
                     DocumentOrder.valueOf(function.symbol()),
-                    operands.stream().map(ordered::key).toList()));
+                    operands.stream().map(DocumentOrder.OF_TIME::of).toList()));
         }
         Scalar ofEnum = isExtreme ? types.enums().extreme(function, operands) : null;
         if (ofEnum != null) {

@@ -169,9 +169,8 @@ public final class ComparedOperands {
         if (hasLongName(bound)) {
             return bound.stream().map(DialectOperand.NAME::of).toList();
         }
-        boolean hasText = bound.stream()
-                .anyMatch(each ->
-                        !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));
+        boolean hasText = expressions.stored().variable(bound).stream()
+                .anyMatch(each -> types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING);
         List<Scalar> operands = hasText
                 ? expressions.stored().withTimes(written, bound, asksOrder).stream()
                         .map(expressions.binding().parameters()::typed)

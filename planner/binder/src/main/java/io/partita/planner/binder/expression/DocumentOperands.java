@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.BindingRefusals;
 import io.partita.planner.binder.type.TypeBoundsBinder;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Conversions;
@@ -34,12 +35,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads quoted literals and parameters as the JSON, arrays and elements that their places expect. */
 public record DocumentOperands(ExpressionBinder expressions) {
+    /** Finds the names with which a JSON path begins, one by one. */
+    private static final Pattern FIRST_MEMBERS = Pattern.compile("(?:^\\$|\\G(?!^))\\.(\\w+)(?![\\w(])");
+
     private static final Set<String> OF_TEXTS = Set.of("keys", "texts");
     private static final Set<String> OF_ALL_DIMENSIONS = Set.of("ARRAY_LENGTH", "ARRAY_JOIN");
     private static final Set<String> QUANTIFIED = Set.of("ARRAY_ANY", "ARRAY_ALL");
@@ -117,25 +122,46 @@ public record DocumentOperands(ExpressionBinder expressions) {
 
     /** Applies the rules for names to the literal path of a function into a map, up to a key that may be a place in a list. */
     void checkPath(String function, List<Expression> written, List<Scalar> bound) {
-        List<Expression> keys = function.startsWith("JSONB_EXTRACT_PATH")
-                ? written.subList(1, written.size())
-                : function.startsWith("JSONB_GET_PATH")
-                        ? elements(written.get(1))
-                        : function.startsWith("JSONB_GET") ? written.subList(1, 2) : null;
-        if (keys != null) {
-            checkMembers(
-                    bound.get(0),
-                    keys.stream()
-                            .takeWhile(key -> key instanceof StringLiteral name
-                                    && !name.value().matches("-?[0-9]+"))
-                            .map(key -> ((StringLiteral) key).value())
-                            .toList(),
-                    written.get(0).position());
+        List<@Nullable String> keys = switch (function) {
+            case "JSONB_EXTRACT_PATH", "JSONB_EXTRACT_PATH_TEXT", "JSONB_GET", "JSONB_GET_TEXT", "JSONB_EXISTS" ->
+                texts(written.subList(1, written.size()));
+            case "JSONB_GET_PATH", "JSONB_GET_PATH_TEXT", "JSONB_SET", "JSONB_INSERT" ->
+                texts(elements(written.get(1)));
+            case "JSON_VALUE",
+                    "JSON_QUERY",
+                    "JSON_EXTRACT",
+                    "JSON_EXISTS",
+                    "JSONB_PATH_EXISTS",
+                    "JSONB_PATH_QUERY_ARRAY",
+                    "JSONB_PATH_QUERY_FIRST" ->
+                written.get(1) instanceof StringLiteral path
+                        ? FIRST_MEMBERS
+                                .matcher(path.value())
+                                .results()
+                                .map(member -> member.group(1))
+                                .toList()
+                        : List.of();
+            default -> List.of();
+        };
+        List<String> names = keys.stream()
+                .takeWhile(key -> key != null && !key.matches("-?[0-9]+"))
+                .toList();
+        if (!names.isEmpty()) {
+            boolean assigns = function.equals("JSONB_SET") || function.equals("JSONB_INSERT");
+            checkMembers(bound.get(0), names, written.get(0).position(), assigns ? Use.ASSIGNED : Use.READ);
         }
     }
 
+    private static List<@Nullable String> texts(@Nullable List<Expression> keys) {
+        return keys == null
+                ? List.of()
+                : keys.stream()
+                        .map(key -> key instanceof StringLiteral text ? text.value() : null)
+                        .toList();
+    }
+
     /** Applies the rules for names to a way into a JSON value, if the sample shows a map there. */
-    void checkMembers(Scalar json, List<String> names, Position written) {
+    void checkMembers(Scalar json, List<String> names, Position written, Use use) {
         List<Scalar> steps = new ArrayList<>(List.of(asPath(json)));
         if (expressions
                 .place(steps.get(0))
@@ -145,7 +171,7 @@ public record DocumentOperands(ExpressionBinder expressions) {
             names.forEach(name -> steps.add(new Scalar.Constant(AttributeValue.of(name))));
             expressions
                     .place(new Scalar.Call(ScalarFunctions.STEP, steps))
-                    .checkNames(expressions.binding(), List.of(), written);
+                    .checkNames(expressions.binding(), List.of(), written, use);
         }
     }
 
@@ -159,7 +185,9 @@ public record DocumentOperands(ExpressionBinder expressions) {
             operands.set(0, asPath(operands.get(0)));
             return new Scalar.Call(ScalarFunctions.STEP, operands);
         }
-        return call.function() instanceof JsonCoercion || call.function() == ScalarFunctions.CAST
+        return call.function() instanceof JsonCoercion
+                        || call.function() == ScalarFunctions.CAST
+                        || call.function() == ScalarFunctions.COALESCE
                 ? asPath(call.operands().get(0))
                 : json;
     }

@@ -1,6 +1,7 @@
 package io.partita.planner.binder.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.Case;
@@ -25,6 +26,7 @@ import io.partita.planner.binder.syntax.ColumnLabels;
 import io.partita.planner.binder.syntax.PathSteps;
 import io.partita.planner.binder.syntax.QuotedValues;
 import io.partita.planner.binder.syntax.RowPredicates;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.FoldedCase;
@@ -231,6 +233,9 @@ public final class ExpressionBinder {
             return meant instanceof PathExpression ? path(path) : bind(meant);
         } else if (expression instanceof Expression.Parameter parameter) {
             Scalar.Argument argument = binding.parameters().bind(parameter, false);
+            if (parameter.declared().type().equals(DeclaredParameter.STORED)) {
+                binding.parameters().stored().add(argument);
+            }
             int scale = parameter.declared().scale();
             return scale == 0
                     ? binding.parameters().numbered(argument)
@@ -397,7 +402,8 @@ public final class ExpressionBinder {
                 }
                 warnOfSubscript(base, step.steps().get(0));
             }
-            if (base.has(part -> part instanceof Scalar.Call cast && cast.function() == ScalarFunctions.CAST)) {
+            if (base.has(part -> part instanceof Scalar.Call call
+                    && (call.function() == ScalarFunctions.CAST || call.function() == ScalarFunctions.COALESCE))) {
                 documents()
                         .checkMembers(
                                 base,
@@ -407,7 +413,8 @@ public final class ExpressionBinder {
                                                 .name()
                                                 .text())
                                         .toList(),
-                                step.position());
+                                step.position(),
+                                Use.READ);
             }
             return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());
         }

@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Query;
 import io.partita.planner.binder.context.BindingRefusals;
 import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
@@ -49,7 +50,7 @@ public record NestedBinder(
 
     private Scalar steps(Expression.FunctionCall call) {
         Scalar values = new Scalar.Call(Wildcard.EACH_STEP, expressions.bindAll(call.arguments()));
-        DocumentPlace.ofElements(values, scope).checkNames(expressions.binding(), List.of(), call.position());
+        DocumentPlace.ofElements(values, scope).checkNames(expressions.binding(), List.of(), call.position(), Use.READ);
         return values;
     }
 

@@ -22,9 +22,13 @@ public record OrderedDocuments(ExpressionBinder expressions) {
                 || (binding.has(Meaning.TYPED_ARRAYS) && expressions.isSqlArray(value));
     }
 
-    /** Whether all values are undeclared, and their samples show times. */
+    /** Whether the sample of a value shows times, and the other values may be times too. */
     boolean areTimes(List<Scalar> values) {
-        return values.stream().allMatch(value -> expressions.stored().usual(value) == UsualValue.TIME);
+        return values.stream().anyMatch(value -> expressions.stored().usual(value) == UsualValue.TIME)
+                && values.stream()
+                        .allMatch(value -> expressions.types().of(value) == SqlType.ANY
+                                ? expressions.stored().usual(value) != UsualValue.NUMBER
+                                : value.isConstant() && expressions.types().of(value) == SqlType.STRING);
     }
 
     /** What a value is sorted by. Other values stay unchanged. */
@@ -34,6 +38,7 @@ public record OrderedDocuments(ExpressionBinder expressions) {
                 : switch (expressions.stored().usual(value)) {
                     case TIME -> DocumentOrder.OF_TIME.of(value);
                     case NUMBER -> StoredValue.NUMBER_IF_FIT.of(value);
+                    case UNSEEN -> DocumentOrder.IF_TIME.of(value);
                     case OTHER -> value;
                 };
     }

@@ -14,6 +14,7 @@ import io.partita.planner.binder.context.BindingRefusals;
 import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.binder.syntax.PathSteps;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.values.dialect.DialectOperand;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
@@ -157,7 +158,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                 if (step instanceof NameStep member && !step.isSubscript()) {
                     expressions
                             .documents()
-                            .checkMembers(value, List.of(member.name().text()), step.position());
+                            .checkMembers(value, List.of(member.name().text()), step.position(), Use.READ);
                 }
                 value = step.isSubscript() ? member(value, key) : call("JSONB_GET", List.of(value, key));
             } else if (step.isSubscript()

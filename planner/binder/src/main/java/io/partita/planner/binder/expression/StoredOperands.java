@@ -22,10 +22,12 @@ import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.expression.TextReadings;
 import io.partita.planner.values.expression.UntypedText;
 import io.partita.planner.values.form.TimeForm;
+import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -51,11 +53,27 @@ final class StoredOperands {
     /** Whether the values of a scalar may differ in type from item to item. */
     boolean mayVary(Scalar given) {
         Scalar value = SourceName.strip(given);
-        if (!isConvertible(value) || ScalarTypes.certain(value) != SqlType.ANY) {
+        if (isStoredParameter(value)) {
+            return true;
+        } else if (!isConvertible(value) || ScalarTypes.certain(value) != SqlType.ANY) {
             return false;
         }
         SqlType type = types.of(value);
         return type == SqlType.ANY || (isPlain(type) && value.has(part -> documentTable(part) != null));
+    }
+
+    private boolean isStoredParameter(Scalar value) {
+        return value instanceof Scalar.Argument
+                && expressions.binding().parameters().stored().contains(value);
+    }
+
+    /** The operands that are read from rows. Among constants, the fields of a block's records take their place. */
+    List<Scalar> variable(List<Scalar> operands) {
+        List<Scalar> ofRows =
+                operands.stream().filter(each -> !each.isConstant()).toList();
+        return ofRows.isEmpty()
+                ? operands.stream().filter(this::isStoredParameter).toList()
+                : ofRows;
     }
 
     /** Whether a scalar is read from documents, and no index depends on its form. */
@@ -138,8 +156,7 @@ final class StoredOperands {
      * @param asksOrder whether the operator asks which value is less
      */
     List<Scalar> compared(List<Expression> written, List<Scalar> given, List<Scalar> compared, boolean asksOrder) {
-        List<Scalar> variable =
-                given.stream().filter(each -> !each.isConstant()).toList();
+        List<Scalar> variable = variable(given);
         List<Scalar> converted = new ArrayList<>(compared);
         if (given.size() == 2 && isList(given.get(1))) {
             // The elements of a stored list take the type of what is sought among them.
@@ -192,25 +209,27 @@ final class StoredOperands {
 
     /**
      * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
-     * by it, and so does a range of a key whose sampled times sort as that text does. Attributes whose samples have times are ordered as times among themselves.
+     * by it, and so does a range of a key whose sampled times sort as that text does. A value whose sample has times is a time beside another such value, and as the bound of a parameter.
      */
     List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
-        List<Scalar> variable =
-                operands.stream().filter(each -> !each.isConstant()).toList();
+        List<Scalar> variable = variable(operands);
         Binding binding = expressions.binding();
-        if (asksOrder && variable.size() > 1 && expressions.orderedDocuments().areTimes(variable)) {
+        boolean hasParameter = written.stream().anyMatch(Expression.Parameter.class::isInstance);
+        if ((variable.size() > 1 || (asksOrder && hasParameter))
+                && expressions.orderedDocuments().areTimes(variable)
+                && (asksOrder || variable.stream().allMatch(each -> usual(each) == UsualValue.TIME))) {
             Scalar type = new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMP.name()));
             return operands.stream()
                     .map(each -> each.isConstant() ? each : ScalarFunctions.TRY_CAST.of(each, type))
                     .toList();
         }
         if (variable.size() != 1
-                || !readsItems(variable.get(0))
+                || !(readsItems(variable.get(0)) || isStoredParameter(variable.get(0)))
                 || !binding.options().dialect().isSql()) {
             return operands;
         }
         Scalar subject = variable.get(0);
-        String attribute = types.attribute(subject);
+        String attribute = isStoredParameter(subject) ? null : types.attribute(subject);
         SqlTable table = attribute == null ? null : documentTable(subject);
         boolean isKey = table != null && table.isIndexed(attribute);
         boolean isOpen = types.of(subject) == SqlType.ANY;
@@ -252,6 +271,17 @@ final class StoredOperands {
     /** What the sample shows for an attribute or a member that has no declared type. */
     UsualValue usual(Scalar given) {
         Scalar value = SourceName.strip(given);
+        if (value instanceof Scalar.Call call && types.of(call) == SqlType.ANY) {
+            if (call.function() == DocumentOrder.VALUE) {
+                // The greatest or least of some values that were ordered as times.
+                return UsualValue.UNSEEN;
+            } else if (call.function() == ScalarFunctions.COALESCE || call.function() == ScalarFunctions.CASE) {
+                return CommonType.resultPlaces(call.function(), call.operands().size()).stream()
+                        .map(place -> usual(call.operands().get(place)))
+                        .min(Comparator.naturalOrder())
+                        .orElse(UsualValue.OTHER);
+            }
+        }
         SqlTable table =
                 expressions.binding().options().dialect().isSql() && types.of(value) == SqlType.ANY && mayVary(value)
                         ? tableOf(value)

@@ -453,7 +453,7 @@ final class NameLookup {
             Path longer =
                     new Path(description.attribute() == null ? description.label() : description.attribute(), further);
             Scalar member = fields.field(source, table.column(new Scalar.Attribute(longer)), path);
-            DocumentPlace.of(member, scope).checkNames(binding, steps, path.position());
+            DocumentPlace.of(member, scope).checkNames(binding, steps, path.position(), Use.READ);
             return member;
         }
         Scalar.Column field = fields.field(source, column, path);

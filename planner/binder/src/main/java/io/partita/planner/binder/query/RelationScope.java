@@ -13,6 +13,7 @@ import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.KeyType;
 import io.partita.planner.binder.scope.Scope;
 import io.partita.planner.binder.syntax.PathSteps;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
@@ -137,7 +138,7 @@ final class RelationScope implements Scope {
     @Override
     public Scalar stepInto(Scalar base, List<PathStep> steps) {
         Scalar member = PathSteps.stepInto(base, members.resolve(base, steps));
-        DocumentPlace.of(member, this).checkNames(binding, steps, steps.get(0).position());
+        DocumentPlace.of(member, this).checkNames(binding, steps, steps.get(0).position(), Use.READ);
         return member;
     }
 

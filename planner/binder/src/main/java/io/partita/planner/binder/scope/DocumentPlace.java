@@ -94,9 +94,9 @@ public record DocumentPlace(
     }
 
     /** Applies the rules for likely typos. */
-    public void checkNames(Binding binding, List<PathStep> steps, Position written) {
+    public void checkNames(Binding binding, List<PathStep> steps, Position written, UnsampledName.Use use) {
         if (table != null) {
-            binding.names().use(table, path, steps, written, UnsampledName.Use.READ);
+            binding.names().use(table, path, steps, written, use);
         }
     }
 

@@ -67,14 +67,21 @@ final class AssignedValueBinder {
                 && table.definition().columns().stream()
                         .noneMatch(column -> column.name().equals(name))
                 && expiresBy(binding, table, name);
+        // A few stray values among times since 1970 do not change the form of a new one.
+        AttributeValue example = (shown == SqlType.NUMBER
+                                || (shown == SqlType.ANY
+                                        && (origin == StoredForm.Origin.TIME || origin == StoredForm.Origin.UNTYPED)))
+                        && table.column(name).isEmpty()
+                        && binding.catalog().samples().forms(table).examples().get(name)
+                                instanceof AttributeValue.NumberValue number
+                ? number
+                : null;
         return new StoredForm(
                 name,
-                isExpiry ? SqlType.NUMBER : shown,
+                isExpiry || example != null ? SqlType.NUMBER : shown,
                 isExpiry ? StoredForm.Origin.EXPIRY : origin,
                 new WrittenForms(binding, table).leavesOutNull(),
-                shown == SqlType.NUMBER && table.column(name).isEmpty()
-                        ? binding.catalog().samples().forms(table).examples().get(name)
-                        : null);
+                example);
     }
 
     private static boolean expiresBy(Binding binding, SqlTable table, String attribute) {

@@ -61,6 +61,7 @@ public final class StatementNames {
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
+    private final Set<String> usedInViews = new HashSet<>();
     private final Set<String> qualifiers = new HashSet<>();
     private final Set<String> assigned = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
@@ -288,6 +289,7 @@ public final class StatementNames {
 
     /** Records the use of an attribute through the column of a view. A write that reads a likely typo there fails, unless it also assigns it. */
     public void useInView(SqlTable table, String attribute, Use use) {
+        usedInViews.add(attribute);
         unsampled.computeIfPresent(
                 new MentionKey(List.of(table.name()), attribute),
                 (key, mention) -> mention.isDeliberate()
@@ -466,7 +468,9 @@ public final class StatementNames {
     /** Whether a written name may be a typo of one that only items outside the sample have. */
     private boolean mayMissTwin(UnsampledName name) {
         boolean renames = !assigned.isEmpty() && !removed.isEmpty();
-        return !name.isDeliberate()
+        return (!name.isDeliberate()
+                        || (name.ignoresCase()
+                                && usedInViews.contains(name.path().attribute())))
                 && name.tables().stream()
                         .map(incomplete::get)
                         .anyMatch(table -> samples.isDenied(table.name())

@@ -74,7 +74,7 @@ public record UnsampledName(
 
     /** Whether it stands for an attribute that differs from it only in case, if an item has one. */
     public boolean ignoresCase() {
-        return path.isTopLevel() && !name.quoted() && !isDeliberate;
+        return path.isTopLevel() && !name.quoted();
     }
 
     /** Whether no statement may use the name if it is unknown. */

@@ -18,6 +18,10 @@ public enum UsualValue {
     NUMBER,
     /** All are text or the numbers of times, and some are times whose text can sort wrongly. */
     TIME,
+
+    /** No sample tells, so each value has to speak for itself. */
+    UNSEEN,
+
     OTHER;
 
     /** Judges the values that some items have at a path. */
@@ -26,7 +30,10 @@ public enum UsualValue {
         public UsualValue apply(List<Item> items) {
             List<AttributeValue> values =
                     items.stream().map(path::in).filter(Truth::isKnown).toList();
-            if (values.stream().allMatch(value -> value instanceof StringValue || TimeForm.exampleOf(value) != null)
+            if (values.isEmpty()) {
+                return UNSEEN;
+            } else if (values.stream()
+                            .allMatch(value -> value instanceof StringValue || TimeForm.exampleOf(value) != null)
                     && values.stream()
                             .anyMatch(value -> value instanceof StringValue text
                                     && (TimeForm.exampleOf(text) != null || LooseTimes.exampleOf(text) != null))) {

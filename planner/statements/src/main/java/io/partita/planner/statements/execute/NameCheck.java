@@ -77,12 +77,12 @@ public final class NameCheck {
             return executor;
         } else if (plan instanceof Plan.Writing writing
                 && changesItems(writing.write())
-                && sought.stream().anyMatch(name -> !name.isDeliberate())) {
+                && sought.stream().anyMatch(name -> !name.isDeliberate() || name.ignoresCase())) {
             checkByItems(writing, sought, arguments);
             return executor;
         } else if (plan instanceof Plan.CreatingTable creating
                 && creating.filling() != null
-                && sought.stream().anyMatch(name -> isRefused(name, false))) {
+                && sought.stream().anyMatch(name -> isRefused(name, false) || name.ignoresCase())) {
             dryRun(creating.filling().query(), sought, arguments);
             return executor;
         } else if (plan instanceof Plan.Staged) {

@@ -31,6 +31,9 @@ public enum DocumentOrder implements ScalarFunction {
     OF_ARRAY,
     /** The sort key of a text or number that may be a time. Any other value is its own key, so that an order notices it. */
     OF_TIME,
+    /** The same where all other text is its own key too. */
+    IF_TIME,
+
     /** The value of a sort key. */
     VALUE,
     /** The greatest of some sort keys. NULL does not count. */
@@ -49,7 +52,10 @@ public enum DocumentOrder implements ScalarFunction {
     /** The value that a sort key was made of; any other scalar unchanged. */
     public static Scalar unordered(Scalar key) {
         return key instanceof Scalar.Call call
-                        && (call.function() == OF_JSON || call.function() == OF_ARRAY || call.function() == OF_TIME)
+                        && (call.function() == OF_JSON
+                                || call.function() == OF_ARRAY
+                                || call.function() == OF_TIME
+                                || call.function() == IF_TIME)
                 ? call.operands().get(0)
                 : key;
     }
@@ -66,7 +72,7 @@ public enum DocumentOrder implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == OF_JSON || this == OF_ARRAY || this == OF_TIME || this == VALUE;
+        return this == OF_JSON || this == OF_ARRAY || this == OF_TIME || this == IF_TIME || this == VALUE;
     }
 
     @Override
@@ -78,8 +84,10 @@ public enum DocumentOrder implements ScalarFunction {
         return switch (this) {
             case OF_JSON -> pair(whole(value), value);
             case OF_ARRAY -> pair(array(value, SqlType.valueOf(Conversions.name(operands.get(1))), arguments), value);
-            case OF_TIME ->
-                value.type() == AttributeType.S || TimeForm.exampleOf(value) != null
+            case OF_TIME, IF_TIME ->
+                (this == OF_TIME
+                                ? value.type() == AttributeType.S || TimeForm.exampleOf(value) != null
+                                : value instanceof AttributeValue.StringValue text && TimeForm.isTime(text))
                         ? pair(TimeValues.ordered(value, arguments), value)
                         : value.type() == AttributeType.L ? pair(value, value) : value;
             case VALUE -> value instanceof ListValue key ? key.elements().get(1) : value;

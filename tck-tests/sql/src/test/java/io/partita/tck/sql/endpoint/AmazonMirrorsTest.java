@@ -15,6 +15,7 @@ import io.partita.tck.sql.preservation.Answers;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -61,6 +62,30 @@ final class AmazonMirrorsTest {
                     .isInstanceOfSatisfying(
                             SQLException.class,
                             refusal -> assertThat(refusal.getSQLState()).isEqualTo("54P01"));
+        }
+    }
+
+    @Test
+    void anIndexOfItsOwnLeavesOutTheItemsThatDoNotFit() throws Exception {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("mirror", amazon.urlOfAnotherProcess(), "mirrorTables", "app"));
+        try (Connection source = DriverManager.getConnection(amazon.url())) {
+            Answers.run(
+                    source,
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
+                    "INSERT INTO app (pk, g) VALUES ('a', 'x')");
+            try (Connection mirror = DriverManager.getConnection("jdbc:partita:mem:" + UUID.randomUUID(), properties)) {
+                Eventually.holds(
+                        () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("following"));
+                Answers.run(mirror, "CREATE INDEX by_g ON app (g STRING PARTITION KEY)");
+                for (String item : List.of("'b', 'g': NULL", "'c', 'g': 5", "'d', 'g': ''", "'e', 'g': 'x'")) {
+                    Answers.run(source, "INSERT INTO app VALUE {'pk': " + item + "}");
+                }
+                Eventually.holds(() -> assertThat(Answers.run(mirror, "SELECT COUNT(pk) FROM app"))
+                        .isEqualTo("5"));
+                assertThat(Answers.run(mirror, "SELECT COUNT(*) FROM app WHERE g = 'x'"))
+                        .isEqualTo("2");
+            }
         }
     }
 

@@ -21,7 +21,7 @@ public final class MixedTypes {
     /** A key with more values in doubt counts as held, because each of them doubles the lookups. */
     private static final int MOST_DOUBTS = 8;
 
-    /** For each column the first text in doubt, and the first value of a type that it could stand for. An order has a second place for times. */
+    /** For each column the first text in doubt, and the first value of a type that it could stand for. */
     private @Nullable AttributeValue[] texts;
 
     private @Nullable AttributeValue[] others;
@@ -34,31 +34,30 @@ public final class MixedTypes {
     }
 
     MixedTypes(int width) {
-        this.texts = new AttributeValue[2 * width];
-        this.others = new AttributeValue[2 * width];
+        this.texts = new AttributeValue[width];
+        this.others = new AttributeValue[width];
     }
 
-    /** Fails once a sort key has had both a number and the text of a number, or a time both as a number and as text. */
+    /** Fails once a sort key has had both a number and the text of a number, or a time as text among what should be numbers. */
     void checkOrder(int column, Scalar source, @Nullable AttributeValue value) {
-        checkOrder(2 * column, false, source, value);
-        checkOrder(2 * column + 1, true, source, value);
-    }
-
-    private void checkOrder(int place, boolean ofTimes, Scalar source, @Nullable AttributeValue value) {
-        if (others[place] == null && value instanceof NumberValue && (!ofTimes || TimeForm.exampleOf(value) != null)) {
-            others[place] = value;
+        if (others[column] == null && value instanceof NumberValue) {
+            others[column] = value;
             noted++;
-        } else if (texts[place] == null
+        } else if (texts[column] == null
                 && value instanceof StringValue text
-                && (ofTimes ? TimeForm.isTime(text) : TextReadings.number(text.value()) != null)) {
-            texts[place] = value;
+                && (TextReadings.number(text.value()) != null || (isOfNumbers(source) && TimeForm.isTime(text)))) {
+            texts[column] = value;
             noted++;
         }
-        AttributeValue text = texts[place];
-        AttributeValue number = others[place];
+        AttributeValue text = texts[column];
+        AttributeValue number = others[column];
         if (text != null && number != null) {
             throw StoredValue.unordered(source, text, number);
         }
+    }
+
+    private static boolean isOfNumbers(Scalar key) {
+        return key instanceof Scalar.Call call && call.function() == StoredValue.NUMBER_IF_FIT;
     }
 
     /** How many values {@link #checkOrder} has noted. */
