@@ -101,7 +101,7 @@ public final class StatementParser {
                 text,
                 isPostgresql ? Spelling.POSTGRESQL : Spelling.SQL,
                 List.of(),
-                path -> paths.put(path.position().offset(), path));
+                path -> paths.put(path.root().position().offset(), path));
         boolean isDefinition = !(statement instanceof Statement.CreateTableAs)
                 && Set.of("CREATE", "ALTER").contains(new ScriptReader(text).nextWord());
         return isDefinition ? List.of() : List.copyOf(paths.values());

@@ -306,10 +306,10 @@ final class ExpressionBuilder {
     private Expression entry(Expression base, PartitaParser.CastStepContext context, Position position) {
         PathStep step = builders.names().entry(context.stop);
         Expression entry = base instanceof PathExpression path
-                ? new PathExpression(
+                ? builders.read(new PathExpression(
                         path.root(),
                         Stream.concat(path.steps().stream(), Stream.of(step)).toList(),
-                        position)
+                        position))
                 : new StepInto(base, List.of(step), position);
         return context.TEXT_ARROW() == null
                 ? entry

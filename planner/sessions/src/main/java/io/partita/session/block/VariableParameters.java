@@ -8,6 +8,7 @@ import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.catalog.names.Misspellings;
 import io.partita.planner.statements.DeclaredParameters;
 import io.partita.planner.statements.PreparedQuery;
 import io.partita.planner.values.session.Execution;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -122,11 +124,13 @@ final class VariableParameters {
             throw BlockError.NO_VALUE_YET.of(
                     "the record " + record + " has no row yet; fill it with SELECT … INTO or FOR");
         }
-        if (path.steps().isEmpty() || !(path.steps().get(0) instanceof Expression.NameStep step)) {
+        if (path.steps().isEmpty()
+                || !(path.steps().get(0) instanceof Expression.NameStep step)
+                || path.beginsWithArrow()) {
             throw BlockError.NOT_IN_BLOCK.of("a whole record is no value; name its fields, as in " + record + ".id");
         }
         Identifier name = step.name();
-        return row.stream()
+        Use use = row.stream()
                 .filter(field -> field.column().label().equals(name.folded().text()))
                 .findFirst()
                 .or(() -> row.stream()
@@ -136,6 +140,28 @@ final class VariableParameters {
                 .map(field -> new Use(path.root(), name, field))
                 .orElseThrow(
                         () -> BlockError.NO_SUCH_COLUMN.of("the record " + record + " has no field " + name.text()));
+        refuseSlips(use.value(), path.steps().subList(1, path.steps().size()));
+        return use;
+    }
+
+    /** The members of a document are judged by the value itself, because a field has no sample. */
+    private static void refuseSlips(BlockValue field, List<Expression.PathStep> steps) throws BlockFailure {
+        AttributeValue value = field.column().table() == null || field.column().isOfSqlTables() ? null : field.value();
+        for (Expression.PathStep step : steps) {
+            if (!(value instanceof AttributeValue.MapValue map && step instanceof Expression.NameStep member)) {
+                return;
+            }
+            String written = member.name().text();
+            value = map.entries().get(written);
+            Optional<String> intended = value == null && !step.isSubscript()
+                    ? Misspellings.intended(written, List.copyOf(map.entries().keySet()))
+                    : Optional.empty();
+            if (intended.isPresent()) {
+                throw BlockError.NO_SUCH_COLUMN.of(
+                        field.column().label() + " has no member " + written + "; did you mean \"" + intended.get()
+                                + "\"? If the name is right, write it as a subscript: ['" + written + "']");
+            }
+        }
     }
 
     /** {@code WHERE id = id} must not hold for every row. A name is also that of a column if the binder takes it without the variable. */

@@ -11,7 +11,6 @@ import io.partita.planner.catalog.column.ColumnRule;
 import io.partita.planner.catalog.system.CatalogFunction;
 import io.partita.planner.values.dialect.DialectOperand;
 import io.partita.planner.values.dialect.TypedInput;
-import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Conversions;
@@ -61,14 +60,6 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
     Scalar literal(Expression written, AttributeValue value) {
-        if (written instanceof Expression.BinaryLiteral bytes
-                && binding.has(Meaning.STRICT_TYPES)
-                && binding.views().isEmpty()) {
-            throw new QueryException(
-                    QueryErrorCode.NOT_SUPPORTED,
-                    "X'…' is a string of bits in PostgreSQL, which Partita lacks; write '\\x…'::bytea for bytes",
-                    bytes.position());
-        }
         Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
         boolean losesForm = unsigned instanceof Expression.NumberLiteral number
                 && value instanceof AttributeValue.NumberValue stored

@@ -56,6 +56,7 @@ public final class ExpressionBinder {
             Set.of("CURRENT_USER", "SESSION_USER", "CURRENT_SCHEMA", "CURRENT_CATALOG");
 
     private final Binding binding;
+    private final boolean isOfQuery;
     private final @Nullable Scope scope;
     private final LiteralBinder literals;
     private final FunctionBinder functions;
@@ -73,6 +74,12 @@ public final class ExpressionBinder {
      * @param scope null where no attribute can be named
      */
     public ExpressionBinder(Binding binding, @Nullable Scope scope) {
+        this(binding, scope, scope != null && !(scope instanceof ColumnScope));
+    }
+
+    /** @param isOfQuery false for the values of an INSERT and for the rules of a table */
+    public ExpressionBinder(Binding binding, @Nullable Scope scope, boolean isOfQuery) {
+        this.isOfQuery = isOfQuery;
         this.binding = binding;
         this.scope = scope;
         this.literals = new LiteralBinder(this);
@@ -188,6 +195,15 @@ public final class ExpressionBinder {
 
     /** Binds an expression whose literals belong to the plan. */
     public Scalar bind(Expression expression) {
+        if (isOfQuery
+                && expression instanceof Expression.BinaryLiteral
+                && binding.has(Meaning.STRICT_TYPES)
+                && binding.views().isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "X'…' is a string of bits in PostgreSQL, which Partita lacks; write '\\x…'::bytea for bytes",
+                    expression.position());
+        }
         AttributeValue literal = literals.plain(expression);
         return literal == null ? counted(expression) : dialect().literal(expression, literal);
     }

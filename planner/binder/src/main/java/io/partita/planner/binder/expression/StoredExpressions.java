@@ -34,7 +34,7 @@ public record StoredExpressions(Binding binding, @Nullable Scope scope) {
             case RuleText.TABLE_RULES_SWITCH -> binding.withDocumentRules(false);
             default -> binding.ofStoredText();
         };
-        return new ExpressionBinder(inner, scope).bind(call.arguments().get(0));
+        return new ExpressionBinder(inner, scope, false).bind(call.arguments().get(0));
     }
 
     /** The expression as a table stores it. It has only the switches that matter. */

@@ -282,12 +282,11 @@ final class StoredOperands {
                         .orElse(UsualValue.OTHER);
             }
         }
-        SqlTable table =
-                expressions.binding().options().dialect().isSql() && types.of(value) == SqlType.ANY && mayVary(value)
-                        ? tableOf(value)
-                        : null;
+        boolean isOpen =
+                expressions.binding().options().dialect().isSql() && types.of(value) == SqlType.ANY && mayVary(value);
+        SqlTable table = isOpen ? tableOf(value) : null;
         if (table == null) {
-            return UsualValue.OTHER;
+            return isOpen && value instanceof Scalar.Column ? UsualValue.UNSEEN : UsualValue.OTHER;
         }
         expressions.binding().names().follow(table);
         Scope.NestedPath nested = scope().nestedPath(value);

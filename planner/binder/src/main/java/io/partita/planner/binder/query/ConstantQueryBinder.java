@@ -26,7 +26,7 @@ final class ConstantQueryBinder {
 
     ConstantQueryBinder(Binding binding) {
         this.binding = binding;
-        this.expressions = new ExpressionBinder(binding, null);
+        this.expressions = new ExpressionBinder(binding, null, true);
     }
 
     BoundStatement select(Query query, Select select) {
