@@ -68,7 +68,7 @@ class ApplicationIT {
                 System.getProperty("maven.repository"),
                 Checkout.VERSION);
 
-        assertThat(log).contains("Tests run: 6, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(log).contains("Tests run: 8, Failures: 0, Errors: 0, Skipped: 0");
     }
 
     private static Path jar(String module, String artifact) {

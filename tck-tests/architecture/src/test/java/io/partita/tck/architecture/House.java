@@ -57,7 +57,8 @@ record House(String root) {
         /** The arrows of the house. */
         private Set<Module> visible() {
             return switch (this) {
-                case API, ADAPTERS -> Set.of();
+                case API -> Set.of();
+                case ADAPTERS -> Set.of(DRIVER);
                 case PARSER, STORAGE, MESSAGING, SERVER, REMOTE, S3 -> Set.of(API);
                 case ACCELERATOR -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS, CACHE);
                 case CACHE, VECTORS -> Set.of(API, STORAGE);

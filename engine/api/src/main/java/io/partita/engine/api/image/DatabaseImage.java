@@ -49,28 +49,28 @@ public final class DatabaseImage {
     private static final int BATCH = 500;
 
     /** Guards come after the tables that own them. */
-    private final List<Table> tables;
+    private final List<TableImage> tables;
 
     private final Predicate<String> isMember;
 
     /** @param expiry the attribute by which its items expire, or null */
-    private record Table(
+    private record TableImage(
             TableDefinition definition, @Nullable String expiry, Supplier<Stream<List<Item>>> pages) {}
 
-    private DatabaseImage(List<Table> tables, Predicate<String> isMember) {
+    private DatabaseImage(List<TableImage> tables, Predicate<String> isMember) {
         this.tables = tables;
         this.isMember = isMember;
     }
 
     /** An image of some tables that is held in memory. It fails as a copy does. */
     public static DatabaseImage of(ItemStore source, Predicate<String> isMember) {
-        List<Table> kept = new ArrayList<>();
+        List<TableImage> kept = new ArrayList<>();
         read(
                 source,
                 isMember,
                 image -> image.tables.forEach(table -> {
                     List<List<Item>> pages = table.pages().get().toList();
-                    kept.add(new Table(table.definition(), table.expiry(), pages::stream));
+                    kept.add(new TableImage(table.definition(), table.expiry(), pages::stream));
                 }));
         return new DatabaseImage(kept, isMember);
     }
@@ -126,7 +126,7 @@ public final class DatabaseImage {
                     definitions.values().stream()
                             .filter(table -> isGuards(table.name()) || !SystemTable.isPassing(table.name()))
                             .sorted(Comparator.comparing(table -> isGuards(table.name())))
-                            .map(table -> new Table(
+                            .map(table -> new TableImage(
                                     table,
                                     source.timeToLive(table.name()).attribute(),
                                     () -> pages(source, table.name(), snapshot)))
@@ -193,7 +193,7 @@ public final class DatabaseImage {
             }
         }
 
-        for (Table table : tables) {
+        for (TableImage table : tables) {
             TableDescription present = kept.get(table.definition().name());
             Map<PrimaryKey, Item> stored = new HashMap<>();
             if (present == null) {

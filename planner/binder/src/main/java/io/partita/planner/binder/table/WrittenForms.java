@@ -138,11 +138,9 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
      */
     public SqlTable withKeySpellings(Predicate<String> getsTime) {
         if (table.entity() != null) {
-            return table.through(table.entity()
-                    .withFormsOf(new SampledOffsets(
-                            binding.catalog().samples(),
-                            table,
-                            binding.catalog().isOnEngine())));
+            SampledOffsets sample = new SampledOffsets(
+                    binding.catalog().samples(), table, binding.catalog().isOnEngine());
+            return table.through(table.entity().withFormsOf(sample::otherFormsOf));
         }
         Map<String, List<StringValue>> spellings = new HashMap<>();
         timesOfKey(getsTime).forEach(name -> spellings.put(name, sample().spellingsOfKey(name)));

@@ -4,7 +4,6 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,13 +114,13 @@ public final class Entity {
     }
 
     /** The same for a write of new rows, which looks for each of them also in the forms of times that a sample shows. */
-    public Entity withFormsOf(SampledOffsets sample) {
+    public Entity withFormsOf(BiFunction<EntityRules, Scalar, List<AttributeValue>> sample) {
         Entity spelt = new Entity(rules, key, conjuncts, columns, repairs);
         for (Scalar typed : rules.typed()) {
             String input = attributeOf(typed);
             if (identity().contains(input)
                     && !Objects.requireNonNull(TypedColumn.of(typed)).forms().isEmpty()) {
-                spelt.otherForms.put(input, sample.otherFormsOf(rules, typed));
+                spelt.otherForms.put(input, sample.apply(rules, typed));
             }
         }
         spelt.otherForms.values().removeIf(List::isEmpty);
