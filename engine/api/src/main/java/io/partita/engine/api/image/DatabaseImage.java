@@ -180,7 +180,7 @@ public final class DatabaseImage {
     /** Makes a store equal to the image. A table whose definition has stayed gets only the writes that it needs, so the plans of its clients stay valid. */
     public void writeTo(ItemStore target) {
         Map<String, TableDefinition> wanted = tables.stream()
-                .collect(Collectors.toMap(table -> table.definition().name(), Table::definition));
+                .collect(Collectors.toMap(table -> table.definition().name(), TableImage::definition));
         Map<String, TableDescription> kept = new HashMap<>();
         for (String name : names(target, isMember).stream()
                 .sorted(Comparator.comparing(table -> !isGuards(table)))

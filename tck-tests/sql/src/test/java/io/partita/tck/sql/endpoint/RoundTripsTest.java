@@ -1,6 +1,5 @@
 package io.partita.tck.sql.endpoint;
 
-import static io.partita.engine.api.item.AttributeValue.of;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -57,9 +56,27 @@ final class RoundTripsTest {
                     "CREATE TABLE vans (id NUMBER PARTITION KEY)",
                     "CREATE TABLE scans (parcel NUMBER PARTITION KEY, step NUMBER SORT KEY)");
         }
-        fill("parcels", 400, n -> Map.of("depot", of("d"), "id", of(n), "van", of(n * 7 % 300)));
-        fill("vans", 4_000, n -> Map.of("id", of(n), "plate", of("x".repeat(2_200))));
-        fill("scans", 3_000, n -> Map.of("parcel", of(n / 3), "step", of(n % 3), "place", of("x".repeat(600))));
+        fill(
+                "parcels",
+                400,
+                n -> Map.of(
+                        "depot",
+                        AttributeValue.of("d"),
+                        "id",
+                        AttributeValue.of(n),
+                        "van",
+                        AttributeValue.of(n * 7 % 300)));
+        fill("vans", 4_000, n -> Map.of("id", AttributeValue.of(n), "plate", AttributeValue.of("x".repeat(2_200))));
+        fill(
+                "scans",
+                3_000,
+                n -> Map.of(
+                        "parcel",
+                        AttributeValue.of(n / 3),
+                        "step",
+                        AttributeValue.of(n % 3),
+                        "place",
+                        AttributeValue.of("x".repeat(600))));
     }
 
     private static void fill(String table, int items, IntFunction<Map<String, AttributeValue>> item) {
