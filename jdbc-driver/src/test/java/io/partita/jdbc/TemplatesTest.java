@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Eventually;
+import java.io.StringWriter;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -81,7 +82,9 @@ class TemplatesTest {
                 }
                 saved.restore();
             }
-            assertThat(run(connection, "SHOW CREATE TABLE app")).contains("'until'");
+            StringWriter dump = new StringWriter();
+            connection.unwrap(PartitaConnection.class).dump(dump, false, (task, rows, total) -> {});
+            assertThat(dump.toString()).contains("'until'");
             assertThat(run(connection, "SELECT datname FROM pg_database WHERE datname = 'other'"))
                     .isEqualTo("other");
         }
