@@ -209,13 +209,12 @@ final class StoredOperands {
 
     /**
      * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
-     * by it, and so does a range of a key whose sampled times sort as that text does. A value whose sample has times is a time beside another such value, and as the bound of a parameter.
+     * by it, and so does a range of a key whose sampled times sort as that text does. A value whose sample has times is a time beside another such value.
      */
     List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
         List<Scalar> variable = variable(operands);
         Binding binding = expressions.binding();
-        boolean hasParameter = written.stream().anyMatch(Expression.Parameter.class::isInstance);
-        if ((variable.size() > 1 || (asksOrder && hasParameter))
+        if (variable.size() > 1
                 && expressions.orderedDocuments().areTimes(variable)
                 && (asksOrder || variable.stream().allMatch(each -> usual(each) == UsualValue.TIME))) {
             Scalar type = new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMP.name()));
