@@ -348,7 +348,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     public final @Nullable SQLWarning getWarnings() throws SQLException {
         requireOpen();
         Execution last = execution;
-        return last == null ? null : Warnings.chain(last.warnings());
+        return last == null ? null : Warnings.chain(last.showWarnings());
     }
 
     @Override

@@ -64,7 +64,7 @@ final class Activity {
                 running = null;
                 deadline = Execution.Deadline.NEVER;
                 charge();
-                List<Execution.Warning> warnings = execution.warnings();
+                List<Execution.Warning> warnings = execution.showWarnings();
                 if (!warnings.isEmpty()) {
                     execution.clearWarnings();
                     warnings.forEach(warning -> warn(warning.sqlState(), warning.message()));

@@ -45,6 +45,9 @@ public final class Execution extends CallLimit {
     /** The keys of the warnings that were cleared. */
     private Set<Object> dismissed = Set.of();
 
+    /** The keys of the warnings that the client has seen since it last cleared them; null if it has not asked. */
+    private @Nullable Set<Object> shown;
+
     private @Nullable Execution parent;
     private @Nullable Object catalogState;
     private SessionObserver session = outer instanceof Execution around ? around.session : SessionObserver.NONE;
@@ -571,10 +574,19 @@ public final class Execution extends CallLimit {
         }
     }
 
-    /** Hides the warnings so far, also if they are given again. */
+    /** The {@link #warnings} for the client. */
+    public List<Warning> showWarnings() {
+        synchronized (warnings) {
+            shown = Set.copyOf(warnings.keySet());
+            return warnings();
+        }
+    }
+
+    /** Hides the warnings so far, also if they are given again. One that has arisen since the client asked stays, because workers read ahead. */
     public void clearWarnings() {
         synchronized (warnings) {
-            dismissed = Set.copyOf(warnings.keySet());
+            dismissed = shown == null ? Set.copyOf(warnings.keySet()) : shown;
+            shown = null;
         }
     }
 
