@@ -30,6 +30,7 @@ import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.catalog.constraint.TableIntent;
+import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.catalog.statistics.StatisticsCache;
 import io.partita.planner.catalog.table.Column;
@@ -635,6 +636,11 @@ public final class SqlCatalog {
     /** The undeclared attributes of the tables. */
     public TableSamples samples() {
         return cache.samples();
+    }
+
+    /** What the sample of a table says of its times and usual values. */
+    public SampledOffsets offsets(SqlTable table) {
+        return new SampledOffsets(samples(), table, isOnEngine());
     }
 
     /**

@@ -25,6 +25,8 @@ import io.partita.planner.values.type.UserType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -184,10 +186,13 @@ public sealed interface Plan {
                     : Stream.of(this);
         }
 
-        /** Whether it fills a table with the rows of a query. */
-        default boolean fills() {
-            return steps().anyMatch(step -> (step instanceof CreatingTable creating && creating.filling() != null)
-                    || (step instanceof RefreshingView refreshing && refreshing.filling() != null));
+        /** The query with whose rows it fills a table. */
+        default Optional<Filling> anyFilling() {
+            return steps().map(step -> step instanceof CreatingTable creating
+                            ? creating.filling()
+                            : step instanceof RefreshingView refreshing ? refreshing.filling() : null)
+                    .filter(Objects::nonNull)
+                    .findFirst();
         }
 
         /** Whether it creates, renames or refreshes a materialized view, which only a draft does at once. */

@@ -9,7 +9,6 @@ import io.partita.parser.script.NestedComments;
 import io.partita.parser.syntax.DeclaredParameter;
 import io.partita.planner.catalog.DefinitionCheck;
 import io.partita.planner.catalog.names.SampleDependency;
-import io.partita.planner.catalog.names.UnsampledName;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.optimizer.compile.CompiledStatement;
 import io.partita.planner.optimizer.compile.PlanVariants;
@@ -67,6 +66,10 @@ public final class PreparedQuery {
     private final List<String> returned;
     private final List<DeclaredParameter> declared;
     private Map<Integer, SqlType> times = Map.of();
+
+    /** The same types, and those of the texts that the last execution has compared as timestamps. */
+    private Map<Integer, SqlType> plannedTimes = Map.of();
+
     private long maxRows;
     private CompiledStatement compiled;
     private long catalogVersion;
@@ -130,7 +133,7 @@ public final class PreparedQuery {
 
     private CompiledStatement compileOnce() {
         Supplier<CompiledStatement> compiling =
-                () -> engine.compiler().compile(text, declared, times, maxRows, options);
+                () -> engine.compiler().compile(text, declared, plannedTimes, maxRows, options);
         CompiledStatement statement = waiter == null ? compiling.get() : TableQueue.as(waiter, compiling);
         return returned.isEmpty() ? statement : statement.withPlan(withReturned(statement.plan()));
     }
@@ -148,8 +151,24 @@ public final class PreparedQuery {
     public void setTimeParameters(Map<Integer, SqlType> types) {
         if (types.isEmpty() ? !times.isEmpty() : !types.equals(times)) {
             times = Map.copyOf(types);
+            planWith(times);
+        }
+    }
+
+    private void planWith(Map<Integer, SqlType> types) {
+        if (!types.equals(plannedTimes)) {
+            plannedTimes = types;
             catalogVersion = OUTDATED;
         }
+    }
+
+    /** The statement as it compares the texts of an execution. */
+    private CompiledStatement planned(CompiledStatement statement, List<@Nullable AttributeValue> parameters) {
+        if (statement.timeTests().isEmpty() && plannedTimes.size() == times.size()) {
+            return statement;
+        }
+        planWith(statement.withTimesOf(parameters, times));
+        return current();
     }
 
     /** What another query layer needs to prepare the same statement. */
@@ -213,7 +232,7 @@ public final class PreparedQuery {
 
     /** The plan as EXPLAIN prints it, with the parameters in their places. */
     public String explanation(List<@Nullable AttributeValue> parameters) {
-        CompiledStatement statement = current();
+        CompiledStatement statement = planned(current(), parameters);
         Arguments arguments = arguments(statement, parameters, Execution.of(options));
         Plan plan = suited(statement, arguments, engine.executor(), true);
         Forecast forecast = Forecast.of(plan, arguments, options, SqlTable::description);
@@ -322,7 +341,7 @@ public final class PreparedQuery {
             maxRows = execution.maxRows();
             catalogVersion = OUTDATED;
         }
-        CompiledStatement statement = executable();
+        CompiledStatement statement = planned(executable(), parameters);
         requireAll(statement, parameters);
         if (!(statement.plan() instanceof Plan.Defining)) {
             return attempt(statement, null, parameters, execution, executor);
@@ -522,7 +541,8 @@ public final class PreparedQuery {
         return plan instanceof Plan.Writing
                 || (plan instanceof Plan.Staged staged && !staged.onlyReads())
                 || plan instanceof Plan.Bulk
-                || (plan instanceof Plan.Defining defining && defining.fills())
+                || (plan instanceof Plan.Defining defining
+                        && defining.anyFilling().isPresent())
                 || (plan instanceof Plan.Explaining explaining
                         && explaining.analyze()
                         && writesRows(explaining.plan()));
@@ -537,11 +557,11 @@ public final class PreparedQuery {
         if (statement.samples().groupsUndeclared()) {
             execution.checkGroups();
         }
-        List<UnsampledName> names = statement.samples().names();
-        return names.isEmpty()
+        return statement.samples().names().isEmpty()
+                        && statement.samples().computed().isEmpty()
                 ? executor
                 : new NameCheck(
-                                names,
+                                statement.samples(),
                                 engine.catalog().samples(),
                                 executor,
                                 execution,
@@ -631,7 +651,16 @@ public final class PreparedQuery {
 
     private List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, PlanExecutor executor) {
-        CompiledStatement statement = executable();
+        CompiledStatement forAll = executable();
+        if (!forAll.timeTests().isEmpty()
+                && parameters.stream()
+                                .map(each -> forAll.withTimesOf(each, times))
+                                .distinct()
+                                .count()
+                        > 1) {
+            return oneByOne(parameters, entry -> execute(entry, execution, executor));
+        }
+        CompiledStatement statement = parameters.isEmpty() ? forAll : planned(forAll, parameters.get(0));
         statement.warnings().forEach(execution::warn);
         List<Arguments> arguments = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {

@@ -10,14 +10,17 @@ import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.implicit.IdleCast;
+import io.partita.planner.values.predicate.KnownValues;
 import io.partita.planner.values.type.ParameterDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueForm;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,7 @@ public final class ParameterSlots {
     private final List<ParameterDescription> descriptions = new ArrayList<>();
 
     private final Map<Integer, SqlType> times;
+    private final Map<Integer, Predicate<KnownValues>> timeTests = new HashMap<>();
 
     public ParameterSlots() {
         this(Map.of());
@@ -47,6 +51,15 @@ public final class ParameterSlots {
         return type == null || type.stored() == AttributeType.N
                 ? value
                 : ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
+    }
+
+    /** Asks to be bound again with a parameter as a timestamp, for the executions whose values pass a test. */
+    public void readAsTimeIf(int slot, Predicate<KnownValues> test) {
+        timeTests.merge(slot, test, Predicate::or);
+    }
+
+    public Map<Integer, Predicate<KnownValues>> timeTests() {
+        return Map.copyOf(timeTests);
     }
 
     /** The form of a parameter that is an operand of arithmetic. */

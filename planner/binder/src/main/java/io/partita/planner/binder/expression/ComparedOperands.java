@@ -68,6 +68,12 @@ public final class ComparedOperands {
         List<@Nullable UnaryOperator<Scalar>> casts = new ArrayList<>();
         for (int place = 0; place < operands.size(); place++) {
             ColumnDescription column = query.columns().get(place);
+            if (expressions.stored().times().areTimes(operands.get(place), column, asksOrder)) {
+                values.add(UndeclaredTimes.asTime(operands.get(place)));
+                columns.add(new ColumnDescription(column.label(), SqlType.TIMESTAMP, null, null));
+                casts.add(UndeclaredTimes::asTime);
+                continue;
+            }
             MatchedTypes.WithColumn matched =
                     expressions.matched().compared(written.get(place), operands.get(place), column);
             SqlType cast = matched.castOfColumn();
@@ -172,7 +178,7 @@ public final class ComparedOperands {
         boolean hasText = expressions.stored().variable(bound).stream()
                 .anyMatch(each -> types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING);
         List<Scalar> operands = hasText
-                ? expressions.stored().withTimes(written, bound, asksOrder).stream()
+                ? expressions.stored().times().withTimes(written, bound, asksOrder).stream()
                         .map(expressions.binding().parameters()::typed)
                         .toList()
                 : bound;

@@ -8,7 +8,9 @@ import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.BindingRefusals;
+import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.type.TypeBoundsBinder;
+import io.partita.planner.catalog.names.ComputedMember;
 import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryException;
@@ -22,6 +24,7 @@ import io.partita.planner.values.function.declaration.Signature;
 import io.partita.planner.values.implicit.ArrayOperator;
 import io.partita.planner.values.implicit.JsonCoercion;
 import io.partita.planner.values.implicit.VectorCast;
+import io.partita.planner.values.row.Row;
 import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.ArrayText;
 import io.partita.planner.values.type.ColumnDescription;
@@ -35,6 +38,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -120,44 +124,79 @@ public record DocumentOperands(ExpressionBinder expressions) {
         }
     }
 
-    /** Applies the rules for names to the literal path of a function into a map, up to a key that may be a place in a list. */
+    /** Applies the rules for names to the path of a function or subscript into a map, unless a row gives that path. */
     void checkPath(String function, List<Expression> written, List<Scalar> bound) {
-        List<@Nullable String> keys = switch (function) {
-            case "JSONB_EXTRACT_PATH", "JSONB_EXTRACT_PATH_TEXT", "JSONB_GET", "JSONB_GET_TEXT", "JSONB_EXISTS" ->
-                texts(written.subList(1, written.size()));
+        Function<List<@Nullable AttributeValue>, List<String>> reading = switch (function) {
+            case "SUBSCRIPT",
+                    "JSONB_EXTRACT_PATH",
+                    "JSONB_EXTRACT_PATH_TEXT",
+                    "JSONB_GET",
+                    "JSONB_GET_TEXT",
+                    "JSONB_EXISTS" -> DocumentOperands::names;
             case "JSONB_GET_PATH", "JSONB_GET_PATH_TEXT", "JSONB_SET", "JSONB_INSERT" ->
-                texts(elements(written.get(1)));
+                given -> namesInArray(given.get(0));
             case "JSON_VALUE",
                     "JSON_QUERY",
                     "JSON_EXTRACT",
                     "JSON_EXISTS",
                     "JSONB_PATH_EXISTS",
                     "JSONB_PATH_QUERY_ARRAY",
-                    "JSONB_PATH_QUERY_FIRST" ->
-                written.get(1) instanceof StringLiteral path
-                        ? FIRST_MEMBERS
-                                .matcher(path.value())
-                                .results()
-                                .map(member -> member.group(1))
-                                .toList()
-                        : List.of();
-            default -> List.of();
+                    "JSONB_PATH_QUERY_FIRST" -> given -> namesInPath(given.get(0));
+            default -> null;
         };
-        List<String> names = keys.stream()
-                .takeWhile(key -> key != null && !key.matches("-?[0-9]+"))
-                .toList();
+        if (reading == null) {
+            return;
+        }
+        Position position = written.get(0).position();
+        boolean assigns = function.equals("JSONB_SET") || function.equals("JSONB_INSERT");
+        List<String> names = reading.apply(written.stream()
+                .skip(1)
+                .<@Nullable AttributeValue>map(
+                        key -> key instanceof StringLiteral text ? AttributeValue.of(text.value()) : null)
+                .toList());
         if (!names.isEmpty()) {
-            boolean assigns = function.equals("JSONB_SET") || function.equals("JSONB_INSERT");
-            checkMembers(bound.get(0), names, written.get(0).position(), assigns ? Use.ASSIGNED : Use.READ);
+            checkMembers(bound.get(0), names, position, assigns ? Use.ASSIGNED : Use.READ);
+        }
+        List<Scalar> keys = bound.stream().skip(1).takeWhile(Scalar::isConstant).toList();
+        if (assigns || keys.isEmpty() || written.stream().skip(1).allMatch(StringLiteral.class::isInstance)) {
+            return;
+        }
+        DocumentPlace map = expressions.place(asPath(bound.get(0)));
+        if (map.table() != null && !map.table().isSqlTable()) {
+            expressions
+                    .binding()
+                    .names()
+                    .use(new ComputedMember(
+                            map.table(),
+                            map.path(),
+                            position,
+                            arguments -> reading.apply(keys.stream()
+                                    .map(key -> key.evaluate(Row.EMPTY, arguments))
+                                    .toList())));
         }
     }
 
-    private static List<@Nullable String> texts(@Nullable List<Expression> keys) {
-        return keys == null
-                ? List.of()
-                : keys.stream()
-                        .map(key -> key instanceof StringLiteral text ? text.value() : null)
-                        .toList();
+    /** The keys before the first that may be a place in a list. */
+    private static List<String> names(List<@Nullable AttributeValue> keys) {
+        return keys.stream()
+                .takeWhile(
+                        key -> key instanceof StringValue text && !text.value().matches("-?[0-9]+"))
+                .map(key -> ((StringValue) key).value())
+                .toList();
+    }
+
+    private static List<String> namesInArray(@Nullable AttributeValue keys) {
+        AttributeValue array =
+                keys instanceof StringValue text && ArrayText.begins(text) ? ArrayText.parse(text.value()) : keys;
+        return array instanceof AttributeValue.ListValue ? names(ArrayOperator.leaves(array)) : List.of();
+    }
+
+    private static List<String> namesInPath(@Nullable AttributeValue path) {
+        return FIRST_MEMBERS
+                .matcher(path instanceof StringValue text ? text.value() : "")
+                .results()
+                .map(member -> member.group(1))
+                .toList();
     }
 
     /** Applies the rules for names to a way into a JSON value, if the sample shows a map there. */

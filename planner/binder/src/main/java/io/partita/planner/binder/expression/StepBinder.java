@@ -190,6 +190,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
     /** {@code a[i]} and {@code a[i:j]}. */
     private Scalar computed(FunctionCall call) {
         List<Scalar> operands = expressions.bindAll(call.arguments());
+        expressions.documents().checkPath(call.name().text(), call.arguments(), operands);
         if (operands.size() == 2
                 && isJson(operands.get(0))
                 && expressions.binding().has(Meaning.JSON_VALUES)) {

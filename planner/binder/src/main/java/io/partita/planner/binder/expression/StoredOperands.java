@@ -5,23 +5,16 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.bound.BoundRelation;
-import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.scope.Scope;
-import io.partita.planner.catalog.SqlCatalog;
-import io.partita.planner.catalog.sample.SampledForms;
-import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Coercion;
-import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.SourceName;
 import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.StoredValue;
-import io.partita.planner.values.expression.TextReadings;
 import io.partita.planner.values.expression.UntypedText;
-import io.partita.planner.values.form.TimeForm;
 import io.partita.planner.values.implicit.DocumentOrder;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
@@ -31,7 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +42,14 @@ final class StoredOperands {
         this.scope = scope;
     }
 
+    UndeclaredTimes times() {
+        return new UndeclaredTimes(expressions, this);
+    }
+
+    boolean hasScope() {
+        return scope != null;
+    }
+
     /** Whether the values of a scalar may differ in type from item to item. */
     boolean mayVary(Scalar given) {
         Scalar value = SourceName.strip(given);
@@ -62,7 +62,7 @@ final class StoredOperands {
         return type == SqlType.ANY || (isPlain(type) && value.has(part -> documentTable(part) != null));
     }
 
-    private boolean isStoredParameter(Scalar value) {
+    boolean isStoredParameter(Scalar value) {
         return value instanceof Scalar.Argument
                 && expressions.binding().parameters().stored().contains(value);
     }
@@ -100,7 +100,7 @@ final class StoredOperands {
         return table != null && (table.isMaterialized() || (attribute != null && !table.isIndexed(attribute)));
     }
 
-    private boolean readsItems(Scalar value) {
+    boolean readsItems(Scalar value) {
         return scope != null && !(scope instanceof ColumnScope) && !value.isConstant();
     }
 
@@ -129,7 +129,8 @@ final class StoredOperands {
         return Objects.requireNonNull(scope);
     }
 
-    private @Nullable SqlTable documentTable(Scalar part) {
+    @Nullable
+    SqlTable documentTable(Scalar part) {
         SqlTable table = tableOf(part);
         return table == null || table.isSqlTable() ? null : table;
     }
@@ -207,64 +208,11 @@ final class StoredOperands {
         return converted;
     }
 
-    /**
-     * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
-     * by it, and so does a range of a key whose sampled times sort as that text does. A value whose sample has times is a time beside another such value.
-     */
-    List<Scalar> withTimes(List<Expression> written, List<Scalar> operands, boolean asksOrder) {
-        List<Scalar> variable = variable(operands);
-        Binding binding = expressions.binding();
-        if (variable.size() > 1
-                && expressions.orderedDocuments().areTimes(variable)
-                && (asksOrder || variable.stream().allMatch(each -> usual(each) == UsualValue.TIME))) {
-            Scalar type = new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMP.name()));
-            return operands.stream()
-                    .map(each -> each.isConstant() ? each : ScalarFunctions.TRY_CAST.of(each, type))
-                    .toList();
-        }
-        if (variable.size() != 1
-                || !(readsItems(variable.get(0)) || isStoredParameter(variable.get(0)))
-                || !binding.options().dialect().isSql()) {
-            return operands;
-        }
-        Scalar subject = variable.get(0);
-        String attribute = isStoredParameter(subject) ? null : types.attribute(subject);
-        SqlTable table = attribute == null ? null : documentTable(subject);
-        boolean isKey = table != null && table.isIndexed(attribute);
-        boolean isOpen = types.of(subject) == SqlType.ANY;
-        if (table == null
-                ? !(isOpen && mayVary(subject))
-                : (isKey && !asksOrder) || !(isOpen || types.of(subject) == SqlType.STRING)) {
-            return operands;
-        }
-        boolean isMixed = IntStream.range(0, operands.size())
-                .anyMatch(place -> isNoTime(written.get(place), operands.get(place)));
-        List<Scalar> typed = new ArrayList<>(operands);
-        for (int place = 0; place < operands.size(); place++) {
-            Scalar literal = operands.get(place);
-            if (written.get(place) instanceof Expression.StringLiteral
-                    && binding.literals().answer(known -> formOf(known.value(literal)) != null)) {
-                SampledForms sample =
-                        table == null ? null : binding.catalog().samples().forms(table);
-                if (sample == null
-                        || binding.literals()
-                                .answer(known -> (isKey || isMixed)
-                                        ? sample.sortsWrongly(attribute, formOf(known.value(literal)))
-                                        : sample.mayHoldTimes(attribute))) {
-                    typed.set(place, Conversions.castOf(literal, SqlType.TIMESTAMP));
-                }
-            }
-        }
-        return typed;
-    }
-
     /** Whether a scalar is an attribute of documents in which the sample has a time such as {@code 2024/3/1}. */
     boolean hasUnsortedTimes(Scalar value) {
-        SqlCatalog catalog = expressions.binding().catalog();
         String attribute = readsItems(value) ? types.attribute(value) : null;
         SqlTable table = attribute == null ? null : documentTable(value);
-        return table != null
-                && new SampledOffsets(catalog.samples(), table, catalog.isOnEngine()).areUnsorted(attribute);
+        return table != null && expressions.binding().catalog().offsets(table).areUnsorted(attribute);
     }
 
     /** What the sample shows for an attribute or a member that has no declared type. */
@@ -287,29 +235,27 @@ final class StoredOperands {
         if (table == null) {
             return isOpen && value instanceof Scalar.Column ? UsualValue.UNSEEN : UsualValue.OTHER;
         }
-        expressions.binding().names().follow(table);
         Scope.NestedPath nested = scope().nestedPath(value);
         String attribute = types.attribute(value);
-        SqlCatalog catalog = expressions.binding().catalog();
         return nested == null && attribute == null
                 ? UsualValue.OTHER
-                : new SampledOffsets(catalog.samples(), table, catalog.isOnEngine())
-                        .usualAt(nested == null ? Path.of(attribute) : nested.path());
+                : usual(table, nested == null ? Path.of(attribute) : nested.path());
     }
 
-    /** Whether an operand is a literal that cannot be compared with a time. */
-    private boolean isNoTime(Expression written, Scalar operand) {
-        return written instanceof Expression.BooleanLiteral
-                || (written instanceof Expression.StringLiteral
-                        && expressions
-                                .binding()
-                                .literals()
-                                .answer(known -> known.value(operand) instanceof AttributeValue.StringValue text
-                                        && TextReadings.time(text.value()) == null));
+    private UsualValue usual(SqlTable table, Path path) {
+        expressions.binding().names().follow(table);
+        return expressions.binding().catalog().offsets(table).usualAt(path);
     }
 
-    private static @Nullable AttributeValue formOf(@Nullable AttributeValue value) {
-        return value instanceof AttributeValue.StringValue ? TimeForm.exampleOf(value) : null;
+    /** The same for the column of a subquery. */
+    UsualValue usual(ColumnDescription column) {
+        SqlTable table = documentTable(column.table());
+        if (column.certainType() != SqlType.ANY || !mayVary(column)) {
+            return UsualValue.OTHER;
+        }
+        return table == null || column.attribute() == null
+                ? UsualValue.UNSEEN
+                : usual(table, Path.of(column.attribute()));
     }
 
     /** Whether a constant is text that spells a number, or a parameter. */
@@ -412,7 +358,16 @@ final class StoredOperands {
                     : UntypedText.of(plain);
         }
         AttributeType stored = type(given);
-        return stored == AttributeType.N || stored == AttributeType.BOOL ? UntypedText.converting(compared) : compared;
+        if (stored == AttributeType.N || stored == AttributeType.BOOL) {
+            return UntypedText.converting(compared);
+        }
+        // Computed text is read as a literal is.
+        return subject == SqlType.ANY
+                        && (stored == AttributeType.S || types.of(given) == SqlType.ANY)
+                        && given instanceof Scalar.Call
+                        && given == compared
+                ? UntypedText.converting(compared)
+                : compared;
     }
 
     /** The conversions of a value and of the column of a subquery that it is compared with. Null stands for none. */

@@ -61,6 +61,7 @@ public record StoredQuantifiers(ExpressionBinder expressions) {
     public boolean needsEachPair(Scalar value, ColumnDescription column) {
         List<SqlType> types = List.of(expressions.types().of(value), column.certainType());
         return types.contains(SqlType.ANY)
+                && !expressions.stored().times().areTimes(value, column, true)
                 && types.stream().allMatch(type -> type == SqlType.ANY || type == SqlType.STRING)
                 && (expressions.stored().mayVary(value) || expressions.stored().mayVary(column));
     }

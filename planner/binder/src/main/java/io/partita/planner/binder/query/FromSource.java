@@ -339,6 +339,7 @@ abstract sealed class FromSource {
         List<Integer> all() {
             List<Integer> columns = new ArrayList<>();
             for (int i = 0; i < view.columns().size(); i++) {
+                scope.used(view.scalars().get(i), Use.READ);
                 columns.add(use(i));
             }
             return columns;

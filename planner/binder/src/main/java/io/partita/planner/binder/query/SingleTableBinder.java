@@ -22,6 +22,7 @@ import io.partita.planner.binder.table.HintBinder;
 import io.partita.planner.binder.table.IndexNames;
 import io.partita.planner.binder.table.TableScope;
 import io.partita.planner.binder.view.BoundView;
+import io.partita.planner.catalog.names.UnsampledName.Use;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.plans.RowNode.SortTerm;
 import io.partita.planner.values.expression.Scalar;
@@ -137,6 +138,7 @@ final class SingleTableBinder {
         }
         if (list.isStar(select.items())) {
             if (scope.view() != null) {
+                scope.view().scalars().forEach(column -> scope.used(column, Use.READ));
                 return columns(SelectListBinder.all(scope.view()));
             }
             return new Selected(new AllAttributes(), SelectListBinder.known(table), List.of());

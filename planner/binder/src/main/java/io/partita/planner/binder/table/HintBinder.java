@@ -8,7 +8,6 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.binder.bound.BoundHints;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.context.BindingRefusals;
-import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.catalog.table.TableTraits;
 import io.partita.planner.plans.AccessHints;
@@ -81,12 +80,7 @@ public final class HintBinder {
                 binding.options().isInUtc(),
                 onlyIndex == null ? binding.catalog().deniedRanges(scope.table()) : Set.of(),
                 onlyIndex == null && distrustsTimes(),
-                binding.options().dialect().isSql()
-                        ? new SampledOffsets(
-                                binding.catalog().samples(),
-                                scope.table(),
-                                binding.catalog().isOnEngine())
-                        : null,
+                binding.options().dialect().isSql() ? binding.catalog().offsets(scope.table()) : null,
                 inner == null ? null : inner.rules().trusted());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
         boolean pinsPath =

@@ -10,6 +10,7 @@ import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.form.ExampleForm.Effect;
 import io.partita.planner.values.form.StoredTime;
@@ -75,6 +76,9 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
             Scalar cut = new ExampleForm(attribute, finest, Effect.EXACT).of(column.converted(value));
             return finest.equals(example) ? cut : new ExampleForm(attribute, example, Effect.CONVERTS).of(cut);
         }
+        if (column.resultType() == SqlType.BOOLEAN && stated(attribute) == null && holdsFlags(attribute)) {
+            return StoredValue.NUMBER.of(column.converted(value));
+        }
         // Unwrapped, a sum is left to the store, and a literal to the arguments of the plan.
         AttributeType certain = value instanceof Scalar.Call call
                         && (call.function() == ScalarFunctions.PLUS || call.function() == ScalarFunctions.MINUS)
@@ -138,8 +142,7 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
      */
     public SqlTable withKeySpellings(Predicate<String> getsTime) {
         if (table.entity() != null) {
-            SampledOffsets sample = new SampledOffsets(
-                    binding.catalog().samples(), table, binding.catalog().isOnEngine());
+            SampledOffsets sample = binding.catalog().offsets(table);
             return table.through(table.entity().withFormsOf(sample::otherFormsOf));
         }
         Map<String, List<StringValue>> spellings = new HashMap<>();
@@ -156,6 +159,14 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
                 : table.primaryKey().stream()
                         .filter(getsTime.or(table::isTimestamp))
                         .toList();
+    }
+
+    private boolean holdsFlags(String attribute) {
+        if (table.isSqlTable()) {
+            return false;
+        }
+        binding.names().follow(table);
+        return binding.catalog().offsets(table).holdsFlags(attribute);
     }
 
     private SampledForms sample() {

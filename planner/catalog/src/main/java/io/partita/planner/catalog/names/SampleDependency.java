@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The samples that a plan would profit from if they showed more attributes. Safe to share between threads. */
 public final class SampleDependency {
     public static final SampleDependency NONE =
-            new SampleDependency(List.of(), List.of(), List.of(), List.of(), List.of(), false);
+            new SampleDependency(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false);
 
     private static final int EARLY_EXECUTIONS = 16;
 
@@ -18,6 +18,7 @@ public final class SampleDependency {
     private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
     private final List<Path> assigned;
+    private final List<ComputedMember> computed;
     private final boolean groupsUndeclared;
     private final AtomicLong executions = new AtomicLong();
 
@@ -27,7 +28,9 @@ public final class SampleDependency {
             List<SqlTable> undeclared,
             List<UnsampledName> names,
             List<Path> assigned,
+            List<ComputedMember> computed,
             boolean groupsUndeclared) {
+        this.computed = computed;
         this.assigned = assigned;
         this.groupsUndeclared = groupsUndeclared;
         this.undeclared = List.copyOf(undeclared);
@@ -49,6 +52,11 @@ public final class SampleDependency {
     /** The names to look for in the items that the statement reads. */
     public List<UnsampledName> names() {
         return names;
+    }
+
+    /** The ways into maps that each execution has to check. */
+    public List<ComputedMember> computed() {
+        return computed;
     }
 
     /** Paths that the statement assigns. Among them are all that the sample lacks. */

@@ -21,6 +21,7 @@ import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,6 +69,7 @@ public final class StatementNames {
     private final Set<String> writtenTables = new HashSet<>();
     private final Set<String> tableNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<UnsampledName> strayDots = new LinkedHashSet<>();
+    private final List<ComputedMember> computed = new ArrayList<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
     private BiPredicate<PathExpression, SqlType> meansUnseenRow = (path, column) -> false;
 
@@ -244,6 +246,10 @@ public final class StatementNames {
                                         && name.isSubscript()
                                         && name.name().text().equals(member)));
         return path;
+    }
+
+    public void use(ComputedMember member) {
+        computed.add(member);
     }
 
     /** Binds a subquery that cannot see a row of the statement. A column must not answer in place of that row. */
@@ -444,7 +450,11 @@ public final class StatementNames {
     /** Returns the result, once the whole statement is bound. */
     public SampleDependency dependency() {
         members.tables().forEach(table -> incomplete.put(table.name(), table));
-        if (incomplete.isEmpty() && followed.isEmpty() && undeclared.isEmpty() && !groupsUndeclared) {
+        if (incomplete.isEmpty()
+                && followed.isEmpty()
+                && undeclared.isEmpty()
+                && computed.isEmpty()
+                && !groupsUndeclared) {
             return SampleDependency.NONE;
         }
         return new SampleDependency(
@@ -462,6 +472,7 @@ public final class StatementNames {
                         .toList(),
                 Stream.concat(assigned.stream().map(Path::of), members.assigned().stream())
                         .toList(),
+                List.copyOf(computed),
                 groupsUndeclared);
     }
 

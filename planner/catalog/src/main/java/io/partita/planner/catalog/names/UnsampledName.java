@@ -77,6 +77,11 @@ public record UnsampledName(
         return path.isTopLevel() && !name.quoted();
     }
 
+    /** Whether it is read through a column of a view, and an item may have it in another case. */
+    public boolean isOfView() {
+        return isDeliberate && ignoresCase() && (use == Use.READ || use == Use.TESTED);
+    }
+
     /** Whether no statement may use the name if it is unknown. */
     public boolean isTypo() {
         return isSlip && !isDeliberate;
@@ -118,7 +123,7 @@ public record UnsampledName(
                     + " ANY";
         }
         return isDeliberate
-                ? "test it with IS MISSING before you read it"
+                ? "write it as a subscript, and test it with IS MISSING before you read it"
                 : "write it as a subscript: ['" + name.text().replace("'", "''") + "']";
     }
 

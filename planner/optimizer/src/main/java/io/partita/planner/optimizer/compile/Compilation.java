@@ -225,6 +225,7 @@ final class Compilation {
                 List.copyOf(binding.warnings()),
                 binding.names().dependency(),
                 binding.definitions(),
+                parameters.timeTests(),
                 estimator.dependsOnBasis() && options.dialect().isSql()
                         ? new PlanVariants(
                                 catalog,

@@ -180,6 +180,7 @@ final class PlanCache {
                 statement.warnings(),
                 statement.samples(),
                 statement.definitions(),
+                statement.timeTests(),
                 statement.variants());
     }
 }

@@ -3,6 +3,7 @@ package io.partita.planner.statements.execute;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.catalog.names.SampleDependency;
 import io.partita.planner.catalog.names.UnsampledName;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.plans.Plan;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Applies the policy for unknown names to one execution. A query warns at once, and withdraws the warning when an item
@@ -30,7 +32,7 @@ public final class NameCheck {
     private static final Set<QueryErrorCode> CONSEQUENCES =
             EnumSet.of(QueryErrorCode.NULL_KEY, QueryErrorCode.TYPE_MISMATCH);
 
-    private final List<UnsampledName> names;
+    private final SampleDependency names;
     private final TableSamples samples;
     private final PlanExecutor executor;
     private final Execution execution;
@@ -38,7 +40,7 @@ public final class NameCheck {
 
     /** @param isPartOfWrite whether the caller may write on the answer of a query, and so has to hear of every unknown name */
     public NameCheck(
-            List<UnsampledName> names,
+            SampleDependency names,
             TableSamples samples,
             PlanExecutor executor,
             Execution execution,
@@ -65,8 +67,10 @@ public final class NameCheck {
             return before(bulk.writing(), arguments);
         }
         boolean writes = plan instanceof Plan.Writing || (plan instanceof Plan.Staged staged && !staged.onlyReads());
-        List<UnsampledName> sought =
-                names.stream().filter(name -> writes || isReported(name)).toList();
+        List<UnsampledName> sought = Stream.concat(
+                        names.names().stream(), writes || isPartOfWrite ? computed(arguments) : Stream.empty())
+                .filter(name -> writes || isReported(name) || name.isOfView())
+                .toList();
         if (sought.isEmpty()) {
             return executor;
         } else if ((isQuery || plan instanceof Plan.Writing)
@@ -80,10 +84,10 @@ public final class NameCheck {
                 && sought.stream().anyMatch(name -> !name.isDeliberate() || name.ignoresCase())) {
             checkByItems(writing, sought, arguments);
             return executor;
-        } else if (plan instanceof Plan.CreatingTable creating
-                && creating.filling() != null
+        } else if (plan instanceof Plan.Defining defining
+                && defining.anyFilling().isPresent()
                 && sought.stream().anyMatch(name -> isRefused(name, false) || name.ignoresCase())) {
-            dryRun(creating.filling().query(), sought, arguments);
+            dryRun(defining.anyFilling().get().query(), sought, arguments);
             return executor;
         } else if (plan instanceof Plan.Staged) {
             // A dry run of a write returns no rows for the next part.
@@ -98,6 +102,13 @@ public final class NameCheck {
                 ? executor.on(new NameWatchingStore(
                         executor.store(), new MissingNames(sought, name -> execution.withdraw(name.warning()))))
                 : executor;
+    }
+
+    private Stream<UnsampledName> computed(Function<Execution, List<Arguments>> arguments) {
+        return names.computed().stream()
+                .flatMap(member -> arguments.apply(execution).stream()
+                        .flatMap(entry -> member.slips(samples, execution.options(), entry)))
+                .distinct();
     }
 
     /** A new row has no item that could show a name. */

@@ -11,6 +11,7 @@ import io.partita.planner.values.interval.IntervalText;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.text.TemporalParser;
 import io.partita.planner.values.type.SqlType;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -40,6 +41,9 @@ public final class TimeValues {
 
     private static final Pattern LEADING_TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d:\\d\\d)?)?");
+
+    /** The seconds or milliseconds of a time between 2001 and 2286. */
+    private static final Pattern EPOCH = Pattern.compile("[1-9]\\d{9}(\\d{3}|\\.\\d+)?");
 
     private TimeValues() {}
 
@@ -104,7 +108,7 @@ public final class TimeValues {
 
     /**
      * Operand, and the type as which it is compared: see {@link #comparable}. Data that is no such date or time is NULL, and
-     * a constant is an error. With a third operand, text may continue after a timestamp.
+     * a constant is an error. With a third operand, text may continue after a timestamp, or spell the number of one.
      */
     static @Nullable AttributeValue order(List<Scalar> operands, Row row, Arguments arguments) {
         Scalar operand = operands.get(0);
@@ -122,7 +126,10 @@ public final class TimeValues {
         }
         AttributeValue time = comparable(value, type, arguments);
         if (time == null && operands.size() > 2) {
-            time = leadingTime(value, arguments);
+            time = value instanceof StringValue text
+                            && EPOCH.matcher(text.value()).matches()
+                    ? comparable(AttributeValue.of(new BigDecimal(text.value())), type, arguments)
+                    : leadingTime(value, arguments);
         }
         if (time == null) {
             arguments.reportType(row, operands, operand, value, type.sqlName());

@@ -9,6 +9,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,42 @@ class TimeParametersTest {
                             .as(column)
                             .isEqualTo(2);
                     assertThat(count(update, "9999999999")).as(column).isEqualTo(2);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "over HTTP: {0}")
+    @ValueSource(booleans = {false, true})
+    void textIsATimeWhereAQuotedLiteralWouldBeOne(boolean overHttp) throws SQLException {
+        try (Session session = new Session(overHttp)) {
+            session.run("CREATE TABLE events (pk STRING PARTITION KEY, sk STRING SORT KEY)");
+            session.run(
+                    "INSERT INTO events VALUE {'pk': 'a', 'sk': '2024-05-01T07:00:00Z', 'made': '2024-05-01T12:00:00+05:00', 'due': 1714546800}");
+            session.run(
+                    "INSERT INTO events VALUE {'pk': 'a', 'sk': '2024-05-01T08:00:00Z', 'made': '2024-05-01T08:00:00Z', 'due': 1714550400}");
+            Connection connection = session.database().connection(Map.of("timeZone", "UTC"));
+            for (String test : List.of(
+                    "sk < ?",
+                    "made < ?",
+                    "due < ?",
+                    "made < COALESCE(?, '2000-01-01T00:00:00Z')",
+                    "made BETWEEN '2024-05-01T06:00:00Z' AND ?")) {
+                try (PreparedStatement update =
+                        connection.prepareStatement("UPDATE events SET seen = 1 WHERE pk = 'a' AND " + test)) {
+                    List<String> times = List.of(
+                            "2024-05-01 07:30:00",
+                            "2024-05-01T07:30:00Z",
+                            "2024-05-01T10:30:00+02:00",
+                            "2024-05-01T07:30:00+01:00");
+                    List<Integer> counts = new ArrayList<>();
+                    for (String time : times) {
+                        counts.add(count(update, time));
+                        update.addBatch();
+                    }
+
+                    assertThat(counts).as(test).containsExactly(1, 1, 2, 0);
+                    assertThat(update.executeBatch()).as(test).containsExactly(1, 1, 2, 0);
                 }
             }
         }

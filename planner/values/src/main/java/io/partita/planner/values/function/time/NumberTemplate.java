@@ -10,7 +10,8 @@ import java.math.RoundingMode;
  * {@code ,} or G between groups; S, SG, MI and PR say where the sign stands; $ or L is a currency; FM leaves out what only fills up.
  */
 final class NumberTemplate {
-    private static final String NAMES = "9, 0, the point . or D, the comma , or G, S, MI, PR, $ or L, and FM";
+    private static final String NAMES =
+            "9, 0, the point . or D, the comma , or G, S, MI, PR, $ or L, and FM. If the number is a time, write CAST(… AS TIMESTAMP)";
 
     /** Holds the place of SG or MI among the digits. */
     private static final char SIGN = '~';
