@@ -68,3 +68,42 @@ select e ~ '^b', e !~ '^b', e similar to 'b%', regexp_match(e, 'x\.(O)'), regexp
 SELECT '10:00:00.567+02'::timetz(1), '10:00+02'::timetz(0), current_time > '00:00+14'::timetz
 select format_type(atttypid, atttypmod) from pg_attribute where attrelid = 'nets'::regclass and attname = 'z'
 DO $$ BEGIN update nets set z = z + interval '1 hour'; exception when others then null; END $$ --> 0AP02
+-- A new type converts the values of a column as a cast does, and an empty CHAR(n) is empty text.
+CREATE TABLE retyped (id INT PRIMARY KEY, c CHAR(3), f FLOAT8, r REAL, g FLOAT8, h REAL, v VARCHAR(5), k CHAR(3))
+INSERT INTO retyped VALUES (1, '', 2.5, 0.1, 0.30000000000000004, 1234567.9, 'a ', 'x')
+SELECT v IN (k, v), v IN (v, k), v NOT IN (k, c), '[' || STRING_AGG(c, '') OVER () || ']' FROM retyped
+UPDATE retyped SET v = c
+ALTER TABLE retyped ALTER c TYPE TEXT, ALTER f TYPE INT, ALTER r TYPE FLOAT8, ALTER g TYPE NUMERIC, ALTER h TYPE NUMERIC
+SELECT LENGTH(c), f, r, g, h, LENGTH(v) FROM retyped
+-- A joined column and a choice have the type of both sides.
+CREATE TABLE narrow (id INT PRIMARY KEY, n INT, d DATE)
+CREATE TABLE wider (id INT PRIMARY KEY, n NUMERIC, d TIMESTAMP)
+INSERT INTO narrow VALUES (1, 7, '2024-03-30'), (2, 9, '2024-03-31')
+INSERT INTO wider VALUES (1, 7, '2024-03-30')
+SELECT n / 2, d FROM narrow LEFT JOIN wider USING (n, d) ORDER BY 1
+SELECT n / 2, d FROM wider RIGHT JOIN narrow USING (n, d) ORDER BY 1
+SELECT * FROM narrow NATURAL JOIN wider
+SELECT (COALESCE(ARRAY[7], ARRAY[2.5]))[1] / 2
+SELECT a[1] / 2 FROM (SELECT ARRAY[7] AS a UNION ALL SELECT ARRAY[2.5]) u ORDER BY 1
+SET TIME ZONE 'Europe/Berlin'
+SELECT (COALESCE(d + INTERVAL '12 hours', NOW()) + INTERVAL '24 hours')::TEXT FROM wider
+SELECT (x + INTERVAL '24 hours')::TEXT FROM (SELECT TIMESTAMP '2024-03-30 12:00' AS x UNION ALL SELECT NULL::TIMESTAMPTZ) u ORDER BY 1
+SELECT TO_CHAR(DATE '2024-01-01', 'OF TZ')
+SET TIME ZONE 'UTC'
+SELECT (TIMESTAMPTZ '2024-07-01 12:00Z' AT TIME ZONE 'EET')::TEXT, '2024-07-01 12:00 WET'::TIMESTAMPTZ::TEXT, '2024-07-01 12:00 EEST'::TIMESTAMPTZ::TEXT
+-- The elements of an array are cast and compared as single values are.
+SELECT (ARRAY[2.5::FLOAT8]::INT[])[1], (ARRAY[TIMESTAMP '2024-07-01 10:00']::TEXT[])[1], (ARRAY['\x01'::BYTEA]::TEXT[])[1], (ARRAY[1.50]::TEXT[])[1]
+SELECT ARRAY[INTERVAL '1 day'] = ARRAY[INTERVAL '24 hours'], ARRAY[INTERVAL '1 day'] <> ARRAY[INTERVAL '25 hours']
+SELECT ARRAY[INTERVAL '1 day'] @> ARRAY[INTERVAL '24 hours'] --> 0AP02
+-- Patterns.
+SELECT REGEXP_REPLACE('a😀b', '\s*', '_', 'g'), (REGEXP_SPLIT_TO_ARRAY('a😀b', ''))[2], REGEXP_REPLACE('a😀b', '(?=.)', '_', 'g')
+SELECT REGEXP_REPLACE('the cat', '[[:<:]]cat[[:>:]]', 'dog'), 'A' ~ '\101', 'aa' ~ '(a)\1', 'a' ~ 'a(?#note)', 'a.' ~ '[.]', 'abc'::BYTEA LIKE 'a%'
+SELECT 'a' ~ '[[=a=]]' --> 0AP02
+-- Numbers and operators.
+SELECT TO_CHAR(2.675::FLOAT8, '0.00'), TO_CHAR(2.5::REAL, '9'), TO_CHAR(2.5, '9'), 1::SMALLINT << 15, (INTERVAL '1 day' * 0.1::REAL)::TEXT, JSONB_OBJECT_AGG(TRUE, 1)::TEXT
+SELECT ~(2 + 1), ~2 & 1, (1 = 1) IN (TRUE), 1 = 1 IS TRUE
+SELECT ~2 + 1 --> 0AP02
+SELECT FALSE = TRUE IN (TRUE, FALSE) --> 0AP02
+SELECT NULL::BOOL IS DISTINCT FROM TRUE = FALSE --> 0AP02
+SELECT 5::BIT(4) --> 0AP02
+SELECT '0101'::BIT(4)::INT --> 0AP02

@@ -142,9 +142,13 @@ final class ExpressionFormatter {
         sql.addIf(parentheses, ")");
     }
 
-    /** What a predicate tests may be a predicate again. */
+    /** What a predicate tests may be a predicate again. The dialects differ in the strength of those that end with an operand. */
     private void tested(Expression expression) {
-        expression(expression, Strength.PREDICATE);
+        expression(
+                expression,
+                expression instanceof Comparison || expression instanceof DistinctFrom
+                        ? Strength.CONCATENATION
+                        : Strength.PREDICATE);
     }
 
     /** What a predicate compares with. */

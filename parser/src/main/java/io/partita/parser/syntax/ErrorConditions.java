@@ -39,8 +39,8 @@ public final class ErrorConditions {
     /** After these classes the statement has to stop, or its transaction is over: a lost connection, a conflict, a cancel, a defect. */
     private static final Pattern FINAL = Pattern.compile("(08|40|57|XX)...|54P02|25P03");
 
-    /** Partita may lack a feature, a function or a spelling that PostgreSQL has, or have a lower limit. 42000 is its refusal of all other forms. */
-    private static final Pattern OF_PARTITA = Pattern.compile("(0A|54)...|42(000|601|883)");
+    /** Partita may lack a feature, a function or a spelling that PostgreSQL has, or have a lower limit. 42000 and 22023 are its refusals of all other forms and arguments. */
+    private static final Pattern OF_PARTITA = Pattern.compile("(0A|54)...|22023|2201B|42(000|601|804|883)");
 
     private ErrorConditions() {}
 

@@ -154,6 +154,7 @@ public final class NameBuilder {
                 : ForeignTypes.reduce(written);
         // Clients look types up with a parameter of the type oid[], and must be told exactly that type.
         if (context.getParent() instanceof PartitaParser.ColumnTypeContext
+                || (written.name().equals("BIT") && type.name().equals("BIGINT"))
                 || (written.name().equals("OID") && context.ARRAY_BRACKETS() != null)) {
             type = ForeignTypes.aliased(type, written);
         }

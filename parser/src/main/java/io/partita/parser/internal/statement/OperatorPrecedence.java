@@ -43,6 +43,12 @@ final class OperatorPrecedence {
         push(context, 0);
         for (int i = 1; i < context.getChildCount(); i += 2) {
             Token operator = ((TerminalNode) context.getChild(i)).getSymbol();
+            Token before = ((PartitaParser.OperandContext) context.getChild(i - 1)).start;
+            if (areArrowsOperators
+                    && before.getType() == PartitaParser.BIT_NOT
+                    && strength(operator) > strength(before)) {
+                throw source.unsupported(before, "write parentheses to say what ~ applies to, as in ~(a + 1)");
+            }
             while (!operators.isEmpty() && strength(operators.element()) >= strength(operator)) {
                 join();
             }
@@ -119,7 +125,7 @@ final class OperatorPrecedence {
     }
 
     private static int strength(Token sign) {
-        if (isCall(sign)) {
+        if (isCall(sign) || sign.getType() == PartitaParser.BIT_NOT) {
             return sign.getText().equals("^") ? 4 : 1;
         }
         return switch (operator(sign.getType())) {

@@ -45,9 +45,23 @@ final class PredicateBuilder {
         Expression tested = arithmetic((PartitaParser.ArithmeticContext) context.getChild(0));
         for (int i = 1; i < context.getChildCount(); i++) {
             PartitaParser.TestContext test = (PartitaParser.TestContext) context.getChild(i);
+            if (i > 1
+                    && builders.expressions().isPostgresql()
+                    && bindsFirst(test, (PartitaParser.TestContext) context.getChild(i - 1))) {
+                throw source.unsupported(
+                        test.start, "write parentheses to say what this operator tests, as in a = (b IN (1, 2))");
+            }
             tested = test(tested, test, source.position(context.start, test.stop));
         }
         return tested;
+    }
+
+    /** Whether PostgreSQL applies a test to the right operand of the test before it. Stored text means the whole of that test. */
+    private static boolean bindsFirst(PartitaParser.TestContext test, PartitaParser.TestContext before) {
+        boolean compares =
+                operator(before.start) != null && before.getChild(1) instanceof PartitaParser.ArithmeticContext;
+        return test.start.getType() != PartitaParser.IS
+                && (before.DISTINCT() != null || (compares && operator(test.start) == null));
     }
 
     private Expression arithmetic(PartitaParser.ArithmeticContext context) {

@@ -15,6 +15,7 @@ import io.partita.planner.binder.context.ParameterSlots;
 import io.partita.planner.binder.context.SideEffect;
 import io.partita.planner.binder.context.Stages;
 import io.partita.planner.binder.definition.DependentDrops;
+import io.partita.planner.binder.definition.MaterializedViewBinder;
 import io.partita.planner.binder.definition.sketch.DefinedNames;
 import io.partita.planner.binder.definition.sketch.SharedNames;
 import io.partita.planner.binder.query.ViewQueryBinder;
@@ -112,6 +113,10 @@ public final class ViewDefinitionBinder {
         Supplier<BoundView> binder = () -> bound(create, source, rules, options, views);
         BoundView bound = hasDocumentRules ? binding.names().inView(options, binder) : binder.get();
         checkNames(create, bound);
+        if (existing != null) {
+            new MaterializedViewBinder(inner(source, options, OpenViews.none().with(stored)))
+                    .requireNoCycle(views.tables(), name.position());
+        }
         if (rules != null && bound instanceof BoundView.OfItems items) {
             new EntityAdvice(binding, items.query().table().through(items.entity())).ofRules();
         }
@@ -141,12 +146,14 @@ public final class ViewDefinitionBinder {
                     .isPresent()) {
                 throw invalid(
                         "\"" + read
-                                + "\" is a temporary view, which a stored one can neither read nor replace; write CREATE TEMPORARY VIEW",
+                                + "\" is a temporary view, which a stored one can neither read nor replace; write CREATE TEMPORARY VIEW, or CREATE TEMPORARY TABLE … AS",
                         name.position());
             }
         }
         if (!create.isTemporary() && views.tables().stream().anyMatch(StoredNames::isTemporary)) {
-            throw invalid("a stored view cannot read a temporary table; write CREATE TEMPORARY VIEW", name.position());
+            throw invalid(
+                    "a stored view cannot read a temporary table; write CREATE TEMPORARY VIEW, or CREATE TEMPORARY TABLE … AS",
+                    name.position());
         }
 
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
@@ -180,7 +187,16 @@ public final class ViewDefinitionBinder {
 
     private BoundView bound(
             CreateView create, String source, @Nullable WrittenRules rules, SessionOptions options, OpenViews views) {
-        Binding inner = new Binding(
+        try {
+            return ViewQueryBinder.bind(
+                    create.view().text(), create.query(), rules, create.columns(), inner(source, options, views));
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, create.view().position());
+        }
+    }
+
+    private Binding inner(String source, SessionOptions options, OpenViews views) {
+        return new Binding(
                 source,
                 binding.catalog(),
                 options,
@@ -194,11 +210,6 @@ public final class ViewDefinitionBinder {
                 binding.work(),
                 new Stages(),
                 binding.definitions());
-        try {
-            return ViewQueryBinder.bind(create.view().text(), create.query(), rules, create.columns(), inner);
-        } catch (QueryException refused) {
-            throw BindingRefusals.at(refused, create.view().position());
-        }
     }
 
     private static void checkNames(CreateView create, BoundView bound) {

@@ -42,6 +42,7 @@ import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.catalog.table.TableColumns;
 import io.partita.planner.catalog.table.TemporaryNames;
 import io.partita.planner.catalog.table.View;
+import io.partita.planner.values.error.HandlerState;
 import io.partita.planner.values.error.Permitted;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
@@ -270,7 +271,17 @@ public final class SqlCatalog {
                 stored().tableNames().stream().map(StoredNames::shown).toList());
         names.addAll(all.keySet());
         NameMatch match = NameMatch.of(name, names);
-        if (match.found() == null) {
+        if (match.found() == null
+                && hasTable(SystemTable.SEQUENCES.tableName())
+                && Permitted.answer(() -> sequences().find(name.text()))
+                        .findAny()
+                        .isPresent()) {
+            throw new QueryException(
+                            QueryErrorCode.UNKNOWN_TABLE,
+                            "there is no table \"" + name.text() + "\", but a sequence; read its state in pg_sequences",
+                            name.position())
+                    .inHandlers(HandlerState.UNSUPPORTED);
+        } else if (match.found() == null) {
             throw match.refusal(QueryErrorCode.UNKNOWN_TABLE, "there is no table", name.position());
         }
         View found = all.get(match.found());

@@ -2,7 +2,6 @@ package io.partita.planner.statements;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.script.NestedComments;
@@ -25,13 +24,11 @@ import io.partita.planner.statements.inspect.forecast.Forecast;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
-import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.session.Execution;
 import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.session.StatementClock;
 import io.partita.planner.values.session.TableQueue;
-import io.partita.planner.values.type.OperandTypes;
 import io.partita.planner.values.type.ParameterDescription;
 import io.partita.planner.values.type.SqlType;
 import io.partita.planner.writes.schema.DefinitionLocks;
@@ -342,7 +339,7 @@ public final class PreparedQuery {
             catalogVersion = OUTDATED;
         }
         CompiledStatement statement = planned(executable(), parameters);
-        requireAll(statement, parameters);
+        GivenParameters.requireAll(statement, parameters);
         if (!(statement.plan() instanceof Plan.Defining)) {
             return attempt(statement, null, parameters, execution, executor);
         }
@@ -379,7 +376,7 @@ public final class PreparedQuery {
                 if (OutdatedPlans.isRefusal(failure)) {
                     contention = beforeNextPlan(contention, failure, execution);
                 } else if (isFirst
-                        && (isOutdated(failure) || mayBeNewLabel(failure))
+                        && (StalePlans.isOutdated(failure) || mayBeNewLabel(failure))
                         && execution.tally().requests() == requests) {
                     engine.catalog().invalidateAll();
                 } else {
@@ -588,7 +585,7 @@ public final class PreparedQuery {
         }
         List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
         Contention contention = null;
-        for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
+        for (List<Integer> open = StalePlans.refused(results); !open.isEmpty(); open = StalePlans.refused(results)) {
             List<BatchResult> again;
             try {
                 contention = beforeNextPlan(
@@ -602,22 +599,6 @@ public final class PreparedQuery {
             }
         }
         return results;
-    }
-
-    /**
-     * The positions of the executions that the store has refused for their schema version. Later ones that have found no
-     * rows are among them, because the refused ones might have given them some.
-     */
-    private static List<Integer> refused(List<BatchResult> results) {
-        List<Integer> positions = new ArrayList<>();
-        for (int i = 0; i < results.size(); i++) {
-            BatchResult result = results.get(i);
-            if ((result instanceof BatchResult.Failed failed && OutdatedPlans.isRefusal(failed.failure()))
-                    || (!positions.isEmpty() && result instanceof BatchResult.Done done && done.items() == 0)) {
-                positions.add(i);
-            }
-        }
-        return positions;
     }
 
     /** The same in a transaction, which keeps what the others have written when one fails. */
@@ -664,7 +645,7 @@ public final class PreparedQuery {
         statement.warnings().forEach(execution::warn);
         List<Arguments> arguments = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {
-            requireAll(statement, each);
+            GivenParameters.requireAll(statement, each);
             try {
                 arguments.add(arguments(statement, each, execution));
             } catch (QueryException unfit) {
@@ -684,38 +665,15 @@ public final class PreparedQuery {
             return Collections.nCopies(parameters.size(), new BatchResult.Failed(refusal));
         }
         List<BatchResult> results = checked.executeEach(statement.plan(), arguments, execution);
-        if (results.stream().anyMatch(PreparedQuery::isOutdated)) {
+        if (results.stream().anyMatch(StalePlans::isOutdated)) {
             engine.catalog().invalidateAll();
         }
         return results;
     }
 
-    private static boolean isOutdated(BatchResult result) {
-        return result instanceof BatchResult.Failed failed
-                && (isOutdated(failed.failure()) || failed.failure().code() == QueryErrorCode.INVALID_LABEL);
-    }
-
-    private static void requireAll(CompiledStatement statement, List<@Nullable AttributeValue> parameters) {
-        int expected = statement.parameters().size();
-        if (parameters.size() != expected) {
-            throw new QueryException(
-                    QueryErrorCode.PARAMETER_MISMATCH,
-                    "the statement has " + expected + " parameters and " + parameters.size() + " were given");
-        }
-    }
-
-    /** Whether the store does not know what the catalog knew: somebody else has changed a definition. */
-    private static boolean isOutdated(QueryException failure) {
-        return failure.getCause() instanceof StoreException refusal
-                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE
-                        || failure.code() == QueryErrorCode.UNKNOWN_INDEX
-                        || refusal.refusalReason() == RefusalReason.KEY_MISMATCH
-                        || refusal.refusalReason() == RefusalReason.KEY_CONDITION_MISMATCH);
-    }
-
     private Arguments arguments(
             CompiledStatement statement, List<@Nullable AttributeValue> given, Execution execution) {
-        List<@Nullable AttributeValue> parameters = accepted(statement.parameters(), given);
+        List<@Nullable AttributeValue> parameters = GivenParameters.accepted(statement.parameters(), given);
         Instant now = execution.clock() == null
                 ? engine.clock().instant()
                 : execution.clock().transaction();
@@ -725,29 +683,6 @@ public final class PreparedQuery {
         List<@Nullable AttributeValue> values = new ArrayList<>(parameters);
         values.addAll(statement.literals());
         return Arguments.of(values, now, execution);
-    }
-
-    /** Converts the parameters that need a type. In Amazon's dialect nothing is less or more than NULL, and to ask is a mistake. */
-    private static List<@Nullable AttributeValue> accepted(
-            List<ParameterDescription> descriptions, List<@Nullable AttributeValue> parameters) {
-        List<@Nullable AttributeValue> converted = null;
-        for (int i = 0; i < parameters.size(); i++) {
-            ParameterDescription use = descriptions.get(i);
-            AttributeValue value = parameters.get(i);
-            if (!Truth.isKnown(value)) {
-                if (use.operator() != null) {
-                    throw OperandTypes.refused(use.operator(), AttributeValue.nullValue());
-                }
-            } else if (use.conversion() != null) {
-                converted = converted == null ? new ArrayList<>(parameters) : converted;
-                try {
-                    converted.set(i, use.conversion().apply(value));
-                } catch (QueryException unfit) {
-                    throw QueryException.of(unfit.code(), "parameter " + (i + 1) + ": " + unfit.getMessage(), unfit);
-                }
-            }
-        }
-        return converted == null ? parameters : converted;
     }
 
     private CompiledStatement executable() {

@@ -30,7 +30,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -170,11 +169,7 @@ public final class DatabaseImage {
             CallLimit.current().check();
             return store.scan(new ScanRequest(table, null, 0, 1, options.startingAfter(start)));
         };
-        return Stream.iterate(
-                        read.apply(null),
-                        Objects::nonNull,
-                        page -> page.lastKey() == null ? null : read.apply(page.lastKey()))
-                .map(Page::items);
+        return Page.all(read).map(Page::items);
     }
 
     /** Makes a store equal to the image. A table whose definition has stayed gets only the writes that it needs, so the plans of its clients stay valid. */

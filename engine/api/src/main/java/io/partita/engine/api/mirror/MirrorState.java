@@ -127,7 +127,7 @@ public record MirrorState(
                 : "is " + age.toSeconds() + " seconds old, and the limit is " + maxLag.toSeconds();
         String cure = age == null
                 ? "wait until SHOW MIRRORS says following"
-                : "wait if it is catching up, and otherwise start the server with --mirror, or connect with the property mirror";
+                : "wait if it is catching up or its source is slow to answer. If no process follows it, start the server with --mirror, or connect with the property mirror";
         return "The mirror " + table + " " + state + "; " + Objects.requireNonNullElse(problem, cure);
     }
 }

@@ -2,6 +2,9 @@ package io.partita.engine.api.request;
 
 import io.partita.engine.api.item.Item;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,4 +20,11 @@ public record Page(
         int count,
         int scannedCount,
         @Nullable Item lastKey,
-        Consumed consumed) {}
+        Consumed consumed) {
+
+    /** The pages of a read, which gets the key to start after. The stream reads only as far as its caller does. */
+    public static Stream<Page> all(Function<@Nullable Item, Page> read) {
+        return Stream.iterate(
+                read.apply(null), Objects::nonNull, page -> page.lastKey() == null ? null : read.apply(page.lastKey()));
+    }
+}

@@ -16,7 +16,6 @@ import io.partita.engine.api.item.NumberList;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,11 +213,7 @@ public final class ItemValidation {
 
     /** Refuses an item that does not fit an index. */
     public static void checkIndexKey(TableDefinition table, IndexDefinition index, Item item) {
-        if (table.tags().containsKey(TableSchema.MIRROR)) {
-            // The source knows nothing of this index. It leaves an unfit item out, as it does one that is older than
-            // itself.
-            return;
-        }
+
         for (KeyAttribute attribute : index.key().attributes()) {
             AttributeValue value = item.get(attribute.name());
             if (isAbsent(table, value) || table.key().contains(attribute.name())) {

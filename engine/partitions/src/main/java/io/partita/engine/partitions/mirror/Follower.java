@@ -67,8 +67,15 @@ final class Follower implements AutoCloseable {
                 run = new Run(described, stream);
             } else if (item == null || !MirrorState.of(item).created().equals(table.created())) {
                 throw MirrorTable.taken(name);
+            } else if (!isDetached() && !MirrorState.of(item).source().equals(options.address())) {
+                // No query may get the items of another source in the meantime.
+                run = new Run(source.describeKeys(name), stream());
             }
         } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.TRIMMED) {
+                Duration unused = after(failure);
+                return;
+            }
             throw new StoreException(
                     failure.code(),
                     "The table " + name + " of " + options.address() + " cannot be mirrored: " + problem(failure),
@@ -98,7 +105,7 @@ final class Follower implements AutoCloseable {
 
     private Duration after(StoreException failure) {
         close();
-        if (!host.leads() || isDetached()) {
+        if (Thread.currentThread().isInterrupted() || !host.leads() || isDetached()) {
             return RETRY;
         }
         boolean isLoss = failure.code() == ErrorCode.TRIMMED;
@@ -131,6 +138,28 @@ final class Follower implements AutoCloseable {
         return obstacle == null ? export : null;
     }
 
+    /** Gives the mirror the present indexes of its source, and returns the attribute by which the items expire there. Any thread may call it. */
+    String beforeDetaching(String knownExpiry) {
+        TableDescription unused =
+                MirrorTable.addIndexes(store, name, source.describeKeys(name).definition());
+        return expiry(knownExpiry);
+    }
+
+    private String expiry(String known) {
+        try {
+            return Objects.requireNonNullElse(source.timeToLive(name).attribute(), "");
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED && failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
+            }
+            return known;
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
     private boolean isDetached() {
         Item item = MirrorRecord.read(store, name, null);
         Table table = engine.catalog().catalog().table(name);
@@ -144,6 +173,9 @@ final class Follower implements AutoCloseable {
                         "; allow DescribeTable, Scan, ListStreams, DescribeStream, GetShardIterator and GetRecords at "
                                 + options.address() + ", and BatchGetItem for a stream without new images";
                     case THROTTLED -> "; give the source more read units, or lower the read rate of the mirror";
+                    case RESOURCE_NOT_FOUND ->
+                        "; create the table with a stream at " + options.address()
+                                + ", or keep the items of the mirror with DETACH MIRROR FORCE";
                     default -> "";
                 };
     }
@@ -267,15 +299,8 @@ final class Follower implements AutoCloseable {
 
         /** Takes over what a program needs after the mirror was detached. */
         private void describe() {
-            table.addIndexes(source.describeKeys(name).definition());
-            try {
-                record.expiry =
-                        Objects.requireNonNullElse(source.timeToLive(name).attribute(), "");
-            } catch (StoreException failure) {
-                if (failure.code() != ErrorCode.ACCESS_DENIED && failure.code() != ErrorCode.NOT_SUPPORTED) {
-                    throw failure;
-                }
-            }
+            table.follow(source.describeKeys(name).definition());
+            record.expiry = expiry(record.expiry);
         }
     }
 }

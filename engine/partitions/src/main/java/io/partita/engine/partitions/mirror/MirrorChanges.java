@@ -46,11 +46,15 @@ final class MirrorChanges {
 
     private static final int EMPTY_PAGES = 10;
 
+    /** No source starts again within this time. */
+    private static final Duration RESTART = Duration.ofMillis(500);
+
     private final ItemStore source;
     private final MirrorRecord record;
     private final MirrorTable table;
     private final BackupHost host;
     private final ShardFollower shards;
+    private Instant lastAnswer;
 
     /** Begins behind the newest records if the table has just been cleared, and otherwise at the marks of the record. */
     MirrorChanges(ItemStore source, StreamDescription stream, MirrorRecord record, MirrorTable table, BackupHost host) {
@@ -68,6 +72,7 @@ final class MirrorChanges {
                     .forEach(shard -> record.shards.put(shard.id(), ShardMark.FINISHED));
         } else {
             checkWhole(stream);
+            checkMarks(stream);
         }
         this.shards = new ShardFollower(
                 source.streams(),
@@ -81,6 +86,21 @@ final class MirrorChanges {
                         isNew ? ShardPosition.End.LATEST : position(shard),
                         isNew ? record.begun.minus(SKEW) : host.now()));
         noteShards();
+        lastAnswer = host.now();
+    }
+
+    /** A server whose directory was replaced by an older copy has the same stream, but lacks records that the mirror has applied. */
+    private void checkMarks(StreamDescription stream) {
+        Streams streams = source.streams();
+        record.shards.forEach((shard, mark) -> {
+            if (streams.isExact() && mark.time().isAfter(host.now().minus(IDLE))) {
+                String iterator = streams.iterator(stream.id(), shard, new ShardPosition.Numbered(mark.number(), true));
+                if (streams.read(stream.id(), iterator, 1).records().stream()
+                        .noneMatch(first -> first.sequenceNumber().equals(mark.number()))) {
+                    throw new StoreException(ErrorCode.TRIMMED, "The source has lost changes that the mirror has");
+                }
+            }
+        });
     }
 
     private void checkWhole(StreamDescription stream) {
@@ -130,6 +150,10 @@ final class MirrorChanges {
         boolean isBehind = false;
         for (ShardCursor cursor : shards.cursors()) {
             List<StreamRecord> page = read(cursor);
+            if (lastAnswer.plus(RESTART).isBefore(host.now())) {
+                checkMarks(shards.stream());
+            }
+            lastAnswer = host.now();
             Instant last =
                     page.isEmpty() ? record.through : page.get(page.size() - 1).time();
             if (!cursor.isEnded() && cursor.isBehind()) {

@@ -155,12 +155,16 @@ final class MirrorGate {
     }
 
     void checkWritable(String name) {
+        checkWritable(name, "change it there");
+    }
+
+    void checkWritable(String name, String cure) {
         MirrorState state = state(name, Duration.ZERO);
         if (name.equals(MirrorRecord.TABLE)) {
             throw StoreException.validation("Only the followers of mirrors change the table " + name);
         } else if (state != null) {
-            throw StoreException.validation("The table " + name + " is a mirror of " + state.source()
-                    + "; change it there, or end the mirror with ALTER TABLE \"" + name + "\" DETACH MIRROR");
+            throw StoreException.validation("The table " + name + " is a mirror of " + state.source() + "; " + cure
+                    + ", or end the mirror with ALTER TABLE \"" + name + "\" DETACH MIRROR");
         }
     }
 }

@@ -194,7 +194,8 @@ abstract class MirrorGuard extends ForwardingStore {
     @Override
     public DraftAnswer draft(DraftRequest request) {
         if (request.source() != null) {
-            gate.checkWritable(request.source());
+            gate.checkWritable(
+                    request.source(), "add an index outside of a transaction, change its items at the source");
         }
         return store.draft(request);
     }

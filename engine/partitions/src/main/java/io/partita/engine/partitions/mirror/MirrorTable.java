@@ -96,11 +96,18 @@ final class MirrorTable {
                 .toList());
     }
 
-    /** An item may be older than an index of the source, and not fit it. Only the build of an index passes over such items. */
+    /**
+     * Drops the indexes that an item does not fit. One of the source is built again, and passes over the item as it does there. Any other would make
+     * queries miss it.
+     */
     private void admit(Item item) {
         for (IndexDefinition index : table.definition().indexes()) {
-            if (index.isGlobal() && source.indexes().contains(index) && !fits(index, item)) {
+            if (index.isGlobal() && !fits(index, item)) {
                 table = store.updateTable(new TableUpdate.DropIndex(record.table, index.name()));
+                if (!source.indexes().contains(index)) {
+                    record.problem = "the index " + index.name()
+                            + " was dropped, because an item of the source does not fit its key; CREATE INDEX names that item";
+                }
             }
         }
     }
@@ -114,17 +121,25 @@ final class MirrorTable {
         }
     }
 
-    /** Builds the global indexes of the source that it lacks. */
-    void addIndexes(TableDefinition latest) {
+    void follow(TableDefinition latest) {
         source = latest;
-        table = store.describeTable(record.table);
+        table = addIndexes(store, record.table, latest);
+    }
+
+    /** Builds the global indexes of the source that a mirror lacks, or has with another definition. */
+    static TableDescription addIndexes(ItemStore store, String name, TableDefinition source) {
+        TableDescription table = store.describeTable(name);
         for (IndexDefinition index : source.indexes()) {
             if (index.isGlobal()
                     && !HiddenKeys.areIn(index.key())
-                    && table.definition().index(index.name()).isEmpty()) {
-                table = store.updateTable(new TableUpdate.AddIndex(record.table, index));
+                    && !table.definition().indexes().contains(index)) {
+                if (table.definition().index(index.name()).isPresent()) {
+                    TableDescription unused = store.updateTable(new TableUpdate.DropIndex(name, index.name()));
+                }
+                table = store.updateTable(new TableUpdate.AddIndex(name, index));
             }
         }
+        return table;
     }
 
     /** Its first keys behind one, or from the start. */

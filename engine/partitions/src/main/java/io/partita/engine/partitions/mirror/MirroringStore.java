@@ -141,16 +141,26 @@ public final class MirroringStore extends MirrorGuard implements Mirrors {
             throw StoreException.validation("The table " + table + " is no mirror; SHOW MIRRORS lists them");
         }
         while (gate.await(table, state -> isWhole.test(state) ? null : incomplete(state)) != null) {
+            String expiry = expiryBeforeDetaching(table, isForced);
             Item item = Objects.requireNonNull(MirrorRecord.read(store, table, null));
             if (isWhole.test(MirrorState.of(item)) && wrote(MirrorRecord.detaching(item))) {
                 unmark(store.describeTable(table));
-                if (!MirrorRecord.expiryOf(item).isEmpty()) {
-                    TableDescription unused = store.updateTable(
-                            new TableUpdate.SwitchTimeToLive(table, MirrorRecord.expiryOf(item), true));
+                if (!expiry.isEmpty()) {
+                    TableDescription unused = store.updateTable(new TableUpdate.SwitchTimeToLive(table, expiry, true));
                 }
             }
             MirrorState unused = gate.state(table, Duration.ZERO);
         }
+    }
+
+    /** The follower asks the source for its indexes and its expiry only now and then. */
+    private String expiryBeforeDetaching(String table, boolean isForced) {
+        String known = MirrorRecord.expiryOf(Objects.requireNonNull(MirrorRecord.read(store, table, null)));
+        return allFollowers.stream()
+                .filter(follower -> !isForced && follower.name().equals(table))
+                .findAny()
+                .map(follower -> follower.beforeDetaching(known))
+                .orElse(known);
     }
 
     private void unmark(TableDescription table) {

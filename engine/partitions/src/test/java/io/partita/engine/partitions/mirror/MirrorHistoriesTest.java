@@ -21,9 +21,13 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.backup.BackedUpStore;
@@ -34,6 +38,9 @@ import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.routing.lookup.PublishedTables;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -55,6 +62,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -408,6 +416,72 @@ class MirrorHistoriesTest {
 
         assertThat(refused).isAfter(asked);
         assertThat(host.now).isEqualTo(refused);
+    }
+
+    @Test
+    void aSourceInAnOlderCopyOfItsDirectoryCausesAFill(@TempDir Path directory) throws IOException {
+        host.now = Instant.now();
+        Path live = directory.resolve("live");
+        Path copy = directory.resolve("copy");
+        try (ItemStore source = inDirectory(live)) {
+            source.createTable(withStream());
+            put(source, 1);
+        }
+        try (Stream<Path> files = Files.walk(live)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(live.relativize(file)));
+            }
+        }
+        try (ItemStore source = inDirectory(live)) {
+            Follower follower = follower(source, "//source");
+            run(follower, Duration.ofSeconds(3));
+            put(source, 2);
+            run(follower, Duration.ofSeconds(3));
+            assertThat(read(guarded, null)).containsOnlyKeys(1, 2);
+        }
+
+        try (ItemStore source = inDirectory(copy)) {
+            put(source, 3);
+            run(follower(source, "//source"), Duration.ofSeconds(10));
+        }
+
+        assertThat(read(guarded, null)).containsOnlyKeys(1, 3);
+    }
+
+    @Test
+    void noQueryGetsTheItemsOfAFormerSource() {
+        Random random = new Random(6);
+        run(follower(source(random, StreamView.NEW_IMAGE), random), Duration.ofSeconds(10));
+        try (ItemStore other = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory())) {
+            other.createTable(withStream());
+
+            follower(other, "//other").begin();
+
+            assertThat(query()).isFalse();
+        }
+    }
+
+    private static ItemStore inDirectory(Path directory) {
+        return new EmbeddedItemStoreProvider().open(new StoreLocation.Directory(directory));
+    }
+
+    private static TableDefinition withStream() {
+        TableDefinition plain = TableDefinition.of(TABLE, KEY);
+        return plain.withSettings(plain.settings().withStream(StreamSettings.of(StreamView.NEW_IMAGE)));
+    }
+
+    private static void put(ItemStore source, int id) {
+        WriteResponse unused = source.write(
+                new WriteRequest.Put(TABLE, Item.of(Map.of("id", AttributeValue.of(id))), WriteOptions.DEFAULT));
+    }
+
+    private Follower follower(ItemStore source, String address) {
+        return new Follower(
+                unguarded,
+                engine,
+                source,
+                new MirrorSource(address, () -> source, List.of(TABLE), MAX_LAG, 0, exports),
+                TABLE);
     }
 
     @Test

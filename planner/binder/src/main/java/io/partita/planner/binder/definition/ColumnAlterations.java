@@ -29,6 +29,7 @@ import io.partita.planner.binder.write.DefaultBinder;
 import io.partita.planner.catalog.Sequence;
 import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.catalog.UserTypes;
+import io.partita.planner.catalog.column.ColumnRule;
 import io.partita.planner.catalog.column.ColumnRules;
 import io.partita.planner.catalog.column.IdentityColumn;
 import io.partita.planner.catalog.constraint.RuleText;
@@ -292,7 +293,8 @@ final class ColumnAlterations {
                 && !getsZone
                 && !losesZone
                 && keepsUserType
-                && !changesRules(slot, changed)) {
+                && !changesRules(slot, changed)
+                && !changesValues(old, changed)) {
             slot.definition = changed;
             return;
         } else if (!sketch.isSqlTable() && sketch.key.contains(slot.name())) {
@@ -318,13 +320,27 @@ final class ColumnAlterations {
                                 : new Scalar.Attribute(Path.of(slot.origin)));
         if (slot.computed != null) {
             if (sketch.isSqlTable()) {
-                slot.computed = values.dialect().assigned(slot.computed, ColumnRules.ofDeclared(changed));
+                ColumnRule rule = ColumnRules.ofDeclared(changed);
+                slot.computed = values.dialect().assigned(values.numbers().converted(slot.computed, rule.type()), rule);
             }
             slot.computed = values.types()
                     .asTextOfJson(slot.computed, ColumnRules.ofDeclared(changed).type());
         }
         constraints.rebuildThoseOf(slot.name());
         indexes.layOutAgain(slot.name());
+    }
+
+    /** Whether PostgreSQL converts values that would fit as they are: floating-point numbers, and the blanks of a CHAR(n). */
+    private boolean changesValues(ColumnDefinition old, ColumnDefinition changed) {
+        ColumnRule before = ColumnRules.ofDeclared(old);
+        ColumnRule after = ColumnRules.ofDeclared(changed);
+        boolean isFloating = before.type() == SqlType.DOUBLE
+                && (after.type() != SqlType.DOUBLE
+                        || !ValueForm.of(SqlType.DOUBLE, old.typeName())
+                                .equals(ValueForm.of(SqlType.DOUBLE, changed.typeName())));
+        return sketch.isSqlTable()
+                && sketch.binding.has(Meaning.POSTGRESQL_TEXT)
+                && (isFloating || (before.isChar() && !after.isChar()));
     }
 
     /** Whether a rule gives another result for the same values, as when the text of a decimal shows its scale. */

@@ -32,11 +32,13 @@ import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +203,23 @@ public final class MaterializedViewBinder {
                 query,
                 rows -> new Plan.RefreshingView(
                         table.name(), new Plan.Filling(((Plan.Reading) rows).revealed(), names)));
+    }
+
+    /** Refuses the open view if a materialized view among its tables reads it, directly or through others. No dump could restore the two. */
+    public void requireNoCycle(Set<String> tables, Position position) {
+        Set<String> seen = new HashSet<>();
+        for (Set<String> next = Set.copyOf(tables);
+                !seen.containsAll(next);
+                next = Set.copyOf(binding.views().tables())) {
+            next.stream()
+                    .filter(seen::add)
+                    .filter(catalog::hasTable)
+                    .map(catalog::table)
+                    .filter(SqlTable::isMaterialized)
+                    .flatMap(table -> catalog.queryOf(table).stream())
+                    .filter(view -> view.fault() == null)
+                    .forEach(view -> query(view, position));
+        }
     }
 
     private static boolean hasPlainUniqueIndex(SqlTable table) {

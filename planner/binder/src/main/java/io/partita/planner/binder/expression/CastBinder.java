@@ -45,6 +45,16 @@ final class CastBinder {
     }
 
     Scalar cast(Expression.Cast cast) {
+        if (binding.has(Meaning.STRICT_TYPES)
+                && (isOfBits(cast.operand())
+                        || (isOfBits(cast)
+                                && !(cast.operand() instanceof StringLiteral
+                                        || cast.operand() instanceof Expression.NullLiteral
+                                        || cast.operand() instanceof Expression.Parameter)))) {
+            throw BindingRefusals.unsupported(
+                    "BIT(n) is stored as its digits, and cannot be converted; keep the bits in an integer, and use & and |",
+                    cast.position());
+        }
         ResolvedType type = ResolvedType.of(cast.type(), binding);
         Scalar converted =
                 castToBuiltIn(new Expression.Cast(cast.operand(), type.builtIn(), cast.lenient(), cast.position()));
@@ -54,6 +64,12 @@ final class CastBinder {
             binding.parameters().variables().add(value);
         }
         return value;
+    }
+
+    private static boolean isOfBits(Expression value) {
+        return value instanceof Expression.Cast cast
+                && cast.type().name().equals("BIGINT")
+                && cast.type().alias().filter(name -> name.startsWith("BIT(")).isPresent();
     }
 
     private Scalar castToBuiltIn(Expression.Cast cast) {

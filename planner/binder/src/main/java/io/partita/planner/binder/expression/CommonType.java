@@ -110,6 +110,10 @@ public final class CommonType {
                 .orElse(null);
     }
 
+    public static boolean isLocal(SqlType type) {
+        return type == SqlType.DATE || type == SqlType.LOCAL_TIMESTAMP;
+    }
+
     private static boolean isOpen(Scalar value) {
         return value instanceof Scalar.Argument
                 || quotedText(value) != null
@@ -226,13 +230,39 @@ public final class CommonType {
             return new Scalar.Call(function, operands);
         }
         List<Scalar> converted = new ArrayList<>(operands);
-        places.forEach(place -> converted.set(place, converted(operands.get(place), type)));
+        ColumnSpelling spelling = documents.expressions().spelling();
+        boolean hasInstant = type.isTimestamp()
+                && documents.expressions().binding().has(Meaning.POSTGRESQL_TIMES)
+                && results.stream()
+                        .anyMatch(each -> types.of(each) == SqlType.TIMESTAMPTZ
+                                || each instanceof Scalar.Now
+                                || spelling.isInstant(each));
+        for (int place : places) {
+            Scalar value = operands.get(place);
+            converted.set(
+                    place,
+                    hasInstant && isLocal(types.of(value)) ? DialectBinder.asInstant(value) : converted(value, type));
+        }
         Scalar.Call call = new Scalar.Call(
                 isExtreme && TimeComparison.hasOwnOrder(type)
                         ? new TimeExtreme(function.symbol().equals("GREATEST"), type)
                         : function,
                 converted);
         return documents.expressions().numbers().chosen(call, places);
+    }
+
+    /** The first of two joined columns that has a value, in the type of both. It is empty where that type changes nothing of the first. */
+    public Optional<Scalar> widened(Expression written, Scalar own, Scalar other) {
+        ValueForm form = types.forms().of(own);
+        ValueForm beside = types.forms().of(other);
+        boolean widens = types.of(own).stored() == AttributeType.N
+                        && types.of(other).stored() == AttributeType.N
+                ? documents.expressions().binding().has(Meaning.TYPED_NUMBERS)
+                        && ((form.isWhole() && !beside.isWhole()) || (beside.isFloating() && !form.equals(beside)))
+                : types.of(own) != types.of(other) && types.of(other).isTimestamp() && isLocal(types.of(own));
+        return widens
+                ? Optional.of(call(ScalarFunctions.COALESCE, List.of(written, written), List.of(own, other)))
+                : Optional.empty();
     }
 
     /** Gives the quoted literals of an array the type of its other elements. */

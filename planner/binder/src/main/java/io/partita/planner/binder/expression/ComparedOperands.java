@@ -6,13 +6,13 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.binder.bound.BoundRelation;
 import io.partita.planner.values.dialect.DialectOperand;
-import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.expression.CodedText;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Conversions;
 import io.partita.planner.values.expression.FoldedCase;
 import io.partita.planner.values.expression.Scalar;
+import io.partita.planner.values.expression.Spread;
 import io.partita.planner.values.expression.StoredValue;
 import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.expression.UntypedText;
@@ -159,7 +159,11 @@ public final class ComparedOperands {
     }
 
     public List<Scalar> of(List<Expression> written, List<Scalar> given) {
-        return of(written, given, false);
+        boolean holdIntervals = given.stream()
+                .anyMatch(each -> expressions.orderedDocuments().applies(each)
+                        && !Spread.isSpread(each)
+                        && expressions.documents().elementType(each) == SqlType.INTERVAL);
+        return holdIntervals ? inOrder(written, given) : of(written, given, false);
     }
 
     private List<Scalar> of(List<Expression> written, List<Scalar> given, boolean asksOrder) {
@@ -271,8 +275,7 @@ public final class ComparedOperands {
     }
 
     private static Side asInstant(Side local) {
-        Scalar read = DialectBinder.read(TypedInput.VALUE, local.scalar(), SqlType.TIMESTAMPTZ);
-        return new Side(local.written(), Conversions.castOf(read, SqlType.TIMESTAMPTZ), SqlType.TIMESTAMPTZ);
+        return new Side(local.written(), DialectBinder.asInstant(local.scalar()), SqlType.TIMESTAMPTZ);
     }
 
     /** Reads a constant as the dialect does. The check of a literal sees the text after that. */

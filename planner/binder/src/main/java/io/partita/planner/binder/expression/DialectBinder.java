@@ -101,6 +101,11 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         return folded(new Scalar.Call(input, List.of(value, DocumentOperands.name(type))));
     }
 
+    /** The instant of a date or a local time, in the zone of the session. */
+    public static Scalar asInstant(Scalar local) {
+        return Conversions.castOf(read(TypedInput.VALUE, local, SqlType.TIMESTAMPTZ), SqlType.TIMESTAMPTZ);
+    }
+
     /** Converts a literal at once, so that it remains one. A conversion that fails or needs the time zone is left to the execution. */
     static Scalar folded(Scalar conversion) {
         List<Scalar> operands = ((Scalar.Call) conversion).operands();
@@ -208,11 +213,31 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         } else if (SEE_PADDING.contains(name)) {
             return padded(value);
         }
-        return !function.parameter(place).isGeneric() && padding(value) > 0 ? DialectOperand.UNPADDED.of(value) : value;
+        return function.parameter(place).isGeneric() ? value : unpadded(value);
+    }
+
+    /** A CHAR(n) as text. Other values stay unchanged. */
+    public Scalar unpadded(Scalar value) {
+        return padding(value) > 0 ? DialectOperand.UNPADDED.of(value) : value;
+    }
+
+    /** The operands of TO_CHAR. A date is its first instant, and a floating-point number is rounded by its binary value. */
+    List<Scalar> withTemplate(Scalar value, Scalar template) {
+        ScalarTypes types = new ScalarTypes(scope);
+        if (binding.has(Meaning.TYPED_NUMBERS) && types.forms().of(value).isFloating()) {
+            return List.of(
+                    TypedNumbers.inCommon(value, types.forms().of(value), ValueForm.DOUBLE),
+                    folded(DialectOperand.FLOAT_TEMPLATE.of(template)));
+        }
+        boolean showsZone = binding.has(Meaning.POSTGRESQL_TIMES)
+                && types.of(value) == SqlType.DATE
+                && template instanceof Scalar.Constant text
+                && DialectOperand.namesZone(text.value());
+        return List.of(showsZone ? asInstant(value) : value, template);
     }
 
     /** The elements of an array are joined as they are printed. Texts and whole numbers need nothing for that. */
-    private Scalar joined(Scalar array) {
+    Scalar joined(Scalar array) {
         ColumnDescription column = new ScalarTypes(scope).describe("", array);
         SqlType element = column.form().element();
         return element == null || PRINTED_AS_STORED.contains(element) || !has(Meaning.POSTGRESQL_TEXT, array)
@@ -349,7 +374,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
     /** Prepares a scalar for its assignment to a column. */
     public Scalar assigned(Scalar value, ColumnRule column) {
         if (!column.isSqlText() || new ScalarTypes(scope).of(value) == SqlType.STRING) {
-            return value;
+            return column.isChar() ? value : unpadded(value);
         }
         return binding.has(Meaning.POSTGRESQL_TEXT) ? text(value) : textOnSqlTables(text(value));
     }

@@ -12,6 +12,7 @@ import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.type.TypeBoundsBinder;
 import io.partita.planner.catalog.names.ComputedMember;
 import io.partita.planner.catalog.names.UnsampledName.Use;
+import io.partita.planner.values.dialect.FloatConversion;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Conversions;
@@ -52,6 +53,14 @@ public record DocumentOperands(ExpressionBinder expressions) {
     private static final Set<String> OF_TEXTS = Set.of("keys", "texts");
     private static final Set<String> OF_ALL_DIMENSIONS = Set.of("ARRAY_LENGTH", "ARRAY_JOIN");
     private static final Set<String> QUANTIFIED = Set.of("ARRAY_ANY", "ARRAY_ALL");
+
+    private static final Set<String> SEARCHING = Set.of(
+            "ARRAY_CONTAINS_ALL",
+            "ARRAY_OVERLAPS",
+            "ARRAY_POSITION",
+            "ARRAY_POSITIONS",
+            "ARRAY_REMOVE",
+            "ARRAY_REPLACE");
 
     private static boolean isOpen(Expression written) {
         return written instanceof StringLiteral || written instanceof Expression.Parameter;
@@ -250,10 +259,19 @@ public record DocumentOperands(ExpressionBinder expressions) {
                         TypedInput.TEXT,
                         ArrayOperator.READ.of(bound, name(SqlType.STRING)),
                         type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type)
-                : bound;
+                : hasTypedArrays() ? elementsFor(type, bound) : bound;
         List<Scalar> operands = new ArrayList<>(List.of(array, name(type)));
         operands.addAll(TypeBoundsBinder.bounds(element, type));
         return new Scalar.Call(hasTypedArrays() ? ArrayOperator.CAST : ArrayOperator.READ, operands);
+    }
+
+    /** Prepares the elements of an array for a cast, as a single value is prepared. */
+    private Scalar elementsFor(SqlType type, Scalar array) {
+        FloatConversion conversion =
+                FloatConversion.between(expressions.types().forms().of(array).ofElement(), type);
+        return type == SqlType.STRING
+                ? expressions.dialect().joined(array)
+                : conversion == null ? array : conversion.of(array);
     }
 
     static Scalar name(SqlType type) {
@@ -304,6 +322,11 @@ public record DocumentOperands(ExpressionBinder expressions) {
                 && (element == SqlType.INTERVAL || expressions.types().enums().among(bound) != null)) {
             throw BindingRefusals.unsupported(
                     "an array of enums or intervals takes only = ANY and <> ALL; compare with (SELECT UNNEST(array))",
+                    written.get(0).position());
+        }
+        if (element == SqlType.INTERVAL && hasTypedArrays() && SEARCHING.contains(signature.name())) {
+            throw BindingRefusals.unsupported(
+                    "an array of intervals cannot be searched in this way; write = ANY, or compare with (SELECT UNNEST(array))",
                     written.get(0).position());
         }
         List<Scalar> operands = new ArrayList<>(bound);

@@ -422,6 +422,8 @@ public final class FunctionBinder {
         List<Scalar> bound = expressions.documents().arguments(function.signature(), arguments, given);
         if (function.symbol().equals("TO_CHAR") && expressions.types().of(bound.get(0)) == SqlType.INTERVAL) {
             return call("INTERVAL_TO_CHAR", arguments, bound);
+        } else if (function.symbol().equals("TO_CHAR")) {
+            bound = expressions.dialect().withTemplate(bound.get(0), bound.get(1));
         }
         List<Scalar> operands = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {

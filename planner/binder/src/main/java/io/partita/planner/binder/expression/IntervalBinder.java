@@ -150,7 +150,8 @@ public final class IntervalBinder {
 
     private @Nullable Scalar scaled(IntervalOperator operator, Scalar interval, Expression written, Scalar bound) {
         expressions.binding().parameters().expect(written, SqlType.NUMBER, null);
-        Scalar factor = expressions.arithmetic().number(written, bound);
+        Scalar factor =
+                expressions.numbers().converted(expressions.arithmetic().number(written, bound), SqlType.DOUBLE);
         SqlType type = types.of(factor);
         return type == SqlType.ANY || type.stored() == AttributeType.N ? operator.of(interval, factor) : null;
     }

@@ -22,7 +22,9 @@ import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Coercion;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
+import io.partita.planner.values.expression.TypedText;
 import io.partita.planner.values.implicit.ArrayOperator;
+import io.partita.planner.values.implicit.DialectFunction;
 import io.partita.planner.values.predicate.PredicateKinds;
 import io.partita.planner.values.session.Meaning;
 import io.partita.planner.values.type.OperandTypes;
@@ -31,6 +33,8 @@ import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Predicates, which are true, false or unknown. */
 final class PredicateBinder {
@@ -241,6 +245,23 @@ final class PredicateBinder {
             checkKey(operand, candidate, value);
             operands.add(value);
         }
+        if (operands.size() > 2
+                && binding.has(Meaning.POSTGRESQL_TEXT)
+                && !operand.isVolatile()
+                && operands.stream()
+                        .skip(1)
+                        .anyMatch(each ->
+                                !each.isConstant() && expressions.spelling().typedText(each) == TypedText.CHAR)) {
+            // Trailing blanks count beside some of the candidates only.
+            return new Scalar.Call(
+                    ScalarFunctions.OR,
+                    IntStream.range(1, operands.size())
+                            .mapToObj(place -> equality(
+                                    ScalarFunctions.EQUAL,
+                                    List.of(written.get(0), written.get(place)),
+                                    List.of(operand, operands.get(place))))
+                            .toList());
+        }
         return equality(ScalarFunctions.IN, written, operands);
     }
 
@@ -310,8 +331,14 @@ final class PredicateBinder {
 
     private Scalar like(Like like) {
         List<Scalar> operands = new ArrayList<>();
-        operands.add(expressions.coercion().text(like.operand(), expressions.bind(like.operand())));
-        operands.add(expressions.coercion().text(like.pattern(), expressions.bind(like.pattern())));
+        Scalar tested = expressions.bind(like.operand());
+        if (binding.has(Meaning.POSTGRESQL_TEXT) && expressions.types().of(tested) == SqlType.BINARY) {
+            Stream.of(tested, expressions.bind(like.pattern()))
+                    .forEach(bytes -> operands.add(new Scalar.Call(DialectFunction.BYTES_AS_TEXT, List.of(bytes))));
+        } else {
+            operands.add(expressions.coercion().text(like.operand(), tested));
+            operands.add(expressions.coercion().text(like.pattern(), expressions.bind(like.pattern())));
+        }
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
         boolean ignoresCase = like.ignoringCase() || expressions.ignoresCase(operands.get(0));
         like.escape()

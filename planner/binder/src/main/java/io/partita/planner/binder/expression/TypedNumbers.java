@@ -82,7 +82,9 @@ public record TypedNumbers(ExpressionBinder expressions) {
             case "SHIFT_LEFT", "SHIFT_RIGHT" ->
                 form(call).equals(ValueForm.INTEGER)
                         ? new Scalar.Call(DialectFunction.valueOf("INTEGER_" + name), operands)
-                        : call;
+                        : form(call).equals(ValueForm.SMALLINT) && name.equals("SHIFT_LEFT")
+                                ? new Scalar.Call(DialectFunction.SMALLINT_SHIFT_LEFT, operands)
+                                : call;
             case "SQRT", "EXP", "LN", "POWER" ->
                 takesDoubles(operands)
                         ? ofDoubles(FloatOperator.valueOf(name), operands)

@@ -243,7 +243,12 @@ final class BlockBinder {
                         new Identifier(description.label(), true, star.position()), List.of(), star.position());
                 Scalar field = shared == null ? scope.fields().field(source, column, written) : shared;
                 places.putIfAbsent(field, places.size());
-                items.add(new Item(field, description, Optional.empty()));
+                items.add(new Item(
+                        field,
+                        field instanceof Scalar.Call
+                                ? expressions.types().describe(description.label(), field)
+                                : description,
+                        Optional.empty()));
             }
         }
         items.sort(Comparator.comparing(item -> places.get(item.scalar())));

@@ -154,7 +154,11 @@ final class CommonColumn {
         if (branch.parameter() != null && binding.has(Meaning.STRICT_TYPES)) {
             return new ExpressionBinder(binding, null).parameters().typedAs(branch.parameter(), value, common);
         }
-        if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
+        if (type == SqlType.TIMESTAMPTZ
+                && binding.has(Meaning.POSTGRESQL_TIMES)
+                && CommonType.isLocal(branch.column().certainType())) {
+            return DialectBinder.asInstant(value);
+        } else if (type.isTimestamp() && branch.column().certainType() == SqlType.DATE) {
             return TimeComparison.call(ScalarFunctions.TIME_FORM, value, type);
         }
         ScalarFunction spelling = TextOrders.spellingOf(common.form(), binding);

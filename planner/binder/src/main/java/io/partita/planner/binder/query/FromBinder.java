@@ -319,9 +319,21 @@ final class FromBinder {
                 .merge(
                         name.text(),
                         switch (kind) {
-                            case RIGHT -> ofRight;
-                            case FULL -> new Scalar.Call(ScalarFunctions.COALESCE, List.of(ofLeft, ofRight));
-                            default -> ofLeft;
+                            case RIGHT ->
+                                expressions
+                                        .common()
+                                        .widened(written, ofRight, ofLeft)
+                                        .orElse(ofRight);
+                            case FULL ->
+                                expressions
+                                        .common()
+                                        .widened(written, ofLeft, ofRight)
+                                        .orElseGet(() -> ScalarFunctions.COALESCE.of(ofLeft, ofRight));
+                            default ->
+                                expressions
+                                        .common()
+                                        .widened(written, ofLeft, ofRight)
+                                        .orElse(ofLeft);
                         },
                         Stream.concat(left.stream(), right.stream()).toList());
         return new Scalar.Call(

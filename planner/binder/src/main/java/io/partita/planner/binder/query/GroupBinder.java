@@ -269,6 +269,8 @@ final class GroupBinder {
             } else if (aggregate == AggregateFunction.LISTAGG && types.of(first) == SqlType.BINARY) {
                 operands.set(0, first);
                 operands.replaceAll(bytes -> new Scalar.Call(DialectFunction.BYTES_AS_TEXT, List.of(bytes)));
+            } else if (aggregate == AggregateFunction.LISTAGG) {
+                operands.replaceAll(expressions.dialect()::unpadded);
             }
         } else if (operands.size() == 3) {
             // The third operand is the default of LAG or LEAD.

@@ -1,10 +1,12 @@
 package io.partita.planner.binder.type;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.context.BindingRefusals;
+import io.partita.planner.catalog.UserTypes;
 import io.partita.planner.catalog.constraint.RuleText;
 import io.partita.planner.values.error.QueryErrorCode;
 import io.partita.planner.values.error.QueryException;
@@ -95,6 +97,11 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                     QueryErrorCode.INVALID_STATEMENT,
                     "the type " + base.name() + " is not supported; use TEXT or JSONB",
                     written.position());
+        } else if (user == null
+                && TypeNames.ofCast(base.name()) == null
+                && binding.catalog().hasTable(StoredNames.of(UserTypes.stored(single.identifier())))) {
+            throw binding.unsupported(
+                    QueryErrorCode.INVALID_STATEMENT, "the row of a table is no type; use JSONB", written.position());
         }
         return new ResolvedType(isArray ? base.array() : base, user);
     }

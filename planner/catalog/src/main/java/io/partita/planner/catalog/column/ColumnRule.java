@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.planner.values.dialect.DialectOperand;
 import io.partita.planner.values.dialect.FloatConversion;
 import io.partita.planner.values.dialect.TypedInput;
 import io.partita.planner.values.error.QueryErrorCode;
@@ -166,6 +167,11 @@ public final class ColumnRule {
                 && !isJson;
     }
 
+    /** Whether it is a CHAR(n) of a SQL table, which stores one blank for the empty text. */
+    public boolean isChar() {
+        return canonical == TypedText.CHAR;
+    }
+
     /** Whether it takes every value of another column as it is. */
     public boolean takesAllOf(ColumnRule other) {
         boolean isSameKind = stored == other.stored
@@ -297,7 +303,9 @@ public final class ColumnRule {
                 && Truth.isKnown(value)
                 && source.certainType() != SqlType.ANY
                 && source.certainType() != SqlType.JSON) {
-            Scalar text = DialectFunction.textOf(IntervalStyle.shown(new Scalar.Constant(value), source), source);
+            Scalar text = TypedText.of(source.certainForm()) == TypedText.CHAR && !isChar()
+                    ? DialectOperand.UNPADDED.of(new Scalar.Constant(value))
+                    : DialectFunction.textOf(IntervalStyle.shown(new Scalar.Constant(value), source), source);
             return Objects.requireNonNull(text.evaluate(Row.EMPTY, arguments));
         }
         FloatConversion conversion =

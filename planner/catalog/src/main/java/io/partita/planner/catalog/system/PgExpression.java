@@ -57,6 +57,11 @@ record PgExpression(String stored) {
             return "EXTRACT(" + extract.part().toLowerCase(Locale.ROOT) + " FROM " + operand(extract.operand()) + ")";
         } else if (part instanceof FunctionCall call && RuleText.isSwitch(call)) {
             return enclosed(call.arguments().get(0));
+        } else if (part instanceof FunctionCall call && call.name().text().equals("SUBSCRIPT")) {
+            return call.arguments().stream()
+                    .skip(1)
+                    .map(this::enclosed)
+                    .collect(Collectors.joining(":", "(" + text(call.arguments().get(0)) + ")[", "]"));
         } else if (part instanceof FunctionCall call
                 && call.name().text().equalsIgnoreCase("POSITION")
                 && call.arguments().size() == 2) {
@@ -67,11 +72,21 @@ record PgExpression(String stored) {
         int copied = begin(part);
         for (Expression operand : Operands.of(part)) {
             if (begin(operand) >= copied && end(operand) <= end(part)) {
-                text.append(stored, copied, begin(operand)).append(operand(operand));
+                boolean isBare = begin(operand) == begin(part) && isTest(part) && isTest(operand);
+                text.append(stored, copied, begin(operand)).append(isBare ? enclosed(operand) : operand(operand));
                 copied = end(operand);
             }
         }
         return text.append(stored, copied, end(part)).toString();
+    }
+
+    /** Stored text chains these from the left, while PostgreSQL gives them three strengths. */
+    private static boolean isTest(Expression part) {
+        return part instanceof Expression.Comparison
+                || part instanceof Expression.DistinctFrom
+                || part instanceof Expression.InList
+                || part instanceof Expression.Between
+                || part instanceof Expression.Like;
     }
 
     /** The stored text has the parentheses that its own operators need. */

@@ -235,10 +235,12 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
 
     /** Whether reports are an ordinary use of it. That holds for a SQL table and for a mirror, but not for the table of an application. */
     public boolean expectsScans() {
-        String mirrored = definition().tags().get(TableSchema.MIRROR);
-        return isSqlTable()
-                || (mirrored != null
-                        && mirrored.equals(Long.toString(description.created().toEpochMilli())));
+        return isSqlTable() || isMirror();
+    }
+
+    public boolean isMirror() {
+        return Long.toString(description.created().toEpochMilli())
+                .equals(definition().tags().get(TableSchema.MIRROR));
     }
 
     /** The origin of the values of its columns. */

@@ -24,6 +24,9 @@ public enum DialectOperand implements ScalarFunction {
     ZONE,
     /** Marks a pattern of TO_CHAR, whose zones then have PostgreSQL's spelling. */
     TEMPLATE,
+    /** Marks a pattern of TO_CHAR for a floating-point number. */
+    FLOAT_TEMPLATE,
+
     /** Marks a regular expression as an {@link AdvancedPattern}. */
     REGULAR_EXPRESSION,
     /** A pattern of LIKE, and its escape. That may stand before any character. */
@@ -80,6 +83,7 @@ public enum DialectOperand implements ScalarFunction {
                         switch (this) {
                             case ZONE -> TypedInput.zoneInIso(text.value());
                             case TEMPLATE -> (namesZone(text) ? TEMPLATE_MARK : "") + text.value();
+                            case FLOAT_TEMPLATE -> TEMPLATE_MARK + text.value();
                             case REGULAR_EXPRESSION -> AdvancedPattern.marked(text.value());
                             case LIKE_PATTERN ->
                                 like(text.value(), operands.get(1).evaluate(row, arguments));

@@ -77,6 +77,14 @@ public enum FloatConversion implements ScalarFunction {
     }
 
     public AttributeValue apply(AttributeValue value) {
+        if (value instanceof AttributeValue.ListValue array
+                && (this == TO_WHOLE
+                        || this == REAL_TO_WHOLE
+                        || this == DOUBLE_TO_DECIMAL
+                        || this == REAL_TO_DECIMAL
+                        || this == REAL_TO_DOUBLE)) {
+            return AttributeValue.of(array.elements().stream().map(this::apply).toList());
+        }
         return value instanceof NumberValue number
                         && (this != EXACT_BESIDE_REAL || isExact(number.value(), ValueForm.REAL))
                 ? Arithmetic.number(convert(number.value()))

@@ -1,5 +1,6 @@
 package io.partita.planner.values.error;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,11 @@ public enum HandlerState {
     /** PostgreSQL's state for a value beyond its own limits, which are higher. */
     private static final String PROGRAM_LIMIT = "54000";
 
+    /** The refusals of values that PostgreSQL has: NaN, infinities, the end of a day, further years and digits, and arrays with bounds. Only their words survive rewording. */
+    private static final Pattern BEYOND_LIMITS = Pattern.compile(
+            "(?i)'(nan|[-+]?inf(inity)?|24:00[:0.]*|\\d{5,}-\\d[^']*|\\d[^']* bc|\\[-?\\d+:[^']*]=[^']*)' is no "
+                    + "|is beyond 0000 to 9999|more than 38 significant digits|Number (over|under)flow");
+
     private final String sqlState;
 
     HandlerState(String sqlState) {
@@ -28,7 +34,11 @@ public enum HandlerState {
     public static @Nullable String of(@Nullable Throwable failure) {
         if (failure instanceof QueryException query && query.handlerState() != null) {
             return query.handlerState().sqlState;
-        } else if (failure instanceof QueryException query && query.code() == QueryErrorCode.VALUE_TOO_LARGE) {
+        } else if (failure instanceof QueryException query
+                && (query.code() == QueryErrorCode.VALUE_TOO_LARGE
+                        || BEYOND_LIMITS
+                                .matcher(String.valueOf(query.getMessage()))
+                                .find())) {
             return PROGRAM_LIMIT;
         }
         return failure == null ? null : of(failure.getCause());

@@ -48,6 +48,9 @@ public enum DialectFunction implements ScalarFunction {
     /** Shifts the 32 bits of an INTEGER. */
     INTEGER_SHIFT_LEFT(
             SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() << by.intValue()))),
+    SMALLINT_SHIFT_LEFT(
+            SqlType.INTEGER,
+            Arithmetic.binary((bits, by) -> BigDecimal.valueOf((short) (bits.intValue() << by.intValue())))),
     INTEGER_SHIFT_RIGHT(
             SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() >> by.intValue()))),
     /** These two give each byte a character of its own, so that the functions of text work on bytes. */

@@ -12,9 +12,23 @@ import java.util.stream.Collectors;
 /** Finds time zones by their names. */
 public final class NamedZones {
     /** These abbreviations mean one offset all year, as in PostgreSQL. */
-    private static final Map<String, Integer> HOURS = Map.of(
-            "EST", -5, "EDT", -4, "CST", -6, "CDT", -5, "MST", -7, "MDT", -6, "PST", -8, "PDT", -7, "CET", 1, "CEST",
-            2);
+    private static final Map<String, Integer> HOURS = Map.ofEntries(
+            Map.entry("EST", -5),
+            Map.entry("EDT", -4),
+            Map.entry("CST", -6),
+            Map.entry("CDT", -5),
+            Map.entry("MST", -7),
+            Map.entry("MDT", -6),
+            Map.entry("PST", -8),
+            Map.entry("PDT", -7),
+            Map.entry("WET", 0),
+            Map.entry("WEST", 1),
+            Map.entry("CET", 1),
+            Map.entry("CEST", 2),
+            Map.entry("MET", 1),
+            Map.entry("MEST", 2),
+            Map.entry("EET", 2),
+            Map.entry("EEST", 3));
 
     private NamedZones() {}
 

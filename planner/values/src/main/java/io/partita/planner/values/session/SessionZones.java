@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +19,9 @@ public final class SessionZones {
     private static final Pattern INTERVAL = Pattern.compile("INTERVAL '" + OFFSET + "(?: HOURS?)?'");
     private static final Pattern POSIX = Pattern.compile("(?:(?<java>GMT|UTC)|[A-Z]{3,6}|<[^>]*>)" + OFFSET);
     private static final String CENTRAL_EUROPE = "CET";
+
+    /** In a session, these abbreviations name regions with summer time. */
+    private static final Set<String> REGIONS = Set.of("WET", "MET", "EET");
 
     private SessionZones() {}
 
@@ -52,8 +56,8 @@ public final class SessionZones {
                             + "'; an offset has at most 18 hours, and a name is like 'Europe/Berlin'",
                     tooFar);
         }
-        return capitals.equals(CENTRAL_EUROPE) && options.has(Meaning.POSTGRESQL_ZONES)
-                ? ZoneId.of(CENTRAL_EUROPE)
+        return REGIONS.contains(capitals) || (capitals.equals(CENTRAL_EUROPE) && options.has(Meaning.POSTGRESQL_ZONES))
+                ? ZoneId.of(capitals)
                 : NamedZones.zone(text);
     }
 

@@ -1,5 +1,6 @@
 package io.partita.planner.values.type;
 
+import io.partita.engine.api.item.AttributeType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -217,6 +218,12 @@ public record ValueForm(
     public ValueForm beside(ValueForm other) {
         if (equals(other)) {
             return this;
+        } else if (element != null
+                && other.element != null
+                && element.stored() == AttributeType.N
+                && other.element.stored() == AttributeType.N) {
+            ValueForm common = ofElement().beside(other.ofElement());
+            return common.array(common.type == SqlType.ANY ? SqlType.NUMBER : common.type);
         } else if (element != null || other.element != null) {
             return element == null || (element == SqlType.ANY && other.element != null) ? other : this;
         } else if (enumType != null || other.enumType != null || equals(VECTOR) || other.equals(VECTOR)) {

@@ -27,7 +27,6 @@ import io.partita.planner.writes.send.WriteKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,10 +166,7 @@ public record JobTable(String job, ItemStore store) {
 
     /** All conflicts. The stream reads only as far as its caller does. */
     public Stream<Conflict> conflicts() {
-        return Stream.iterate(
-                        page(null), Objects::nonNull, page -> page.lastKey() == null ? null : page(page.lastKey()))
-                .flatMap(page -> page.items().stream())
-                .flatMap(JobTable::conflictsIn);
+        return Page.all(this::page).flatMap(page -> page.items().stream()).flatMap(JobTable::conflictsIn);
     }
 
     private Page page(@Nullable Item start) {

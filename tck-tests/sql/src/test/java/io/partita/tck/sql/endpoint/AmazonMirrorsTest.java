@@ -66,7 +66,7 @@ final class AmazonMirrorsTest {
     }
 
     @Test
-    void anIndexOfItsOwnLeavesOutTheItemsThatDoNotFit() throws Exception {
+    void anIndexOfItsOwnGoesWhenAnItemDoesNotFit() throws Exception {
         Properties properties = new Properties();
         properties.putAll(Map.of("mirror", amazon.urlOfAnotherProcess(), "mirrorTables", "app"));
         try (Connection source = DriverManager.getConnection(amazon.url())) {
@@ -85,6 +85,38 @@ final class AmazonMirrorsTest {
                         .isEqualTo("5"));
                 assertThat(Answers.run(mirror, "SELECT COUNT(*) FROM app WHERE g = 'x'"))
                         .isEqualTo("2");
+                assertThat(Answers.run(mirror, "SELECT COUNT(*) FROM app WHERE g IN ('', '5')"))
+                        .isEqualTo("2");
+                Eventually.holds(
+                        () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("the index by_g was dropped"));
+                assertThatThrownBy(() -> Answers.run(mirror, "CREATE INDEX by_g ON app (g STRING PARTITION KEY)"))
+                        .hasMessageContaining("at the source of the mirror");
+            }
+        }
+    }
+
+    @Test
+    void detachingTakesThePresentIndexesAndExpiry() throws Exception {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("mirror", amazon.urlOfAnotherProcess(), "mirrorTables", "app"));
+        try (Connection source = DriverManager.getConnection(amazon.url())) {
+            Answers.run(
+                    source,
+                    "CREATE TABLE app (pk STRING PARTITION KEY) WITH (stream = 'new')",
+                    "CREATE INDEX early ON app (a STRING PARTITION KEY)");
+            try (Connection mirror = DriverManager.getConnection("jdbc:partita:mem:" + UUID.randomUUID(), properties)) {
+                Eventually.holds(
+                        () -> assertThat(Answers.run(mirror, "SHOW MIRRORS")).contains("following"));
+                Answers.run(
+                        source,
+                        "DROP INDEX early",
+                        "CREATE INDEX early ON app (replaced STRING PARTITION KEY)",
+                        "CREATE INDEX late ON app (c STRING PARTITION KEY)",
+                        "ALTER TABLE app SET (ttl = 'due')");
+
+                Answers.run(mirror, "ALTER TABLE app DETACH MIRROR");
+
+                assertThat(Answers.run(mirror, "SHOW CREATE TABLE app")).contains("replaced", "late", "due");
             }
         }
     }

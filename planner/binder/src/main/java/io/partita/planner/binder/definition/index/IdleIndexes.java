@@ -45,7 +45,9 @@ public record IdleIndexes(TableSketch sketch) {
         sketch.idleIndexes.put(name, columns);
         sketch.notes.index(name, index);
         sketch.binding.warnWithoutEffect(
-                index.method().map(method -> "USING " + method).orElse("an index on JSON or an array"),
+                index.method()
+                        .map(method -> "USING " + method)
+                        .orElse("an index on JSON, an array or a column without a type"),
                 "the index " + name + " is not built, and queries find the same rows without it");
     }
 

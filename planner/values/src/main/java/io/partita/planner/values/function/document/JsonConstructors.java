@@ -46,7 +46,9 @@ final class JsonConstructors {
         }
         Map<String, AttributeValue> entries = new LinkedHashMap<>();
         for (int i = 0; i < byTurns.size(); i += 2) {
-            String key = Concatenation.printed(byTurns.get(i));
+            String key = byTurns.get(i) instanceof AttributeValue.BooleanValue truth
+                    ? String.valueOf(truth.value())
+                    : Concatenation.printed(byTurns.get(i));
             if (key == null) {
                 throw new QueryException(
                         QueryErrorCode.INVALID_VALUE,

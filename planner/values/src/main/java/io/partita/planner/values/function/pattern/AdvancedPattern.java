@@ -28,13 +28,15 @@ public final class AdvancedPattern {
     private static final Pattern OPTIONS = Pattern.compile("\\(\\?([a-z]+)\\)");
     private static final Pattern QUANTIFIER = Pattern.compile("([*+?]|\\{\\d+(?:,\\d*)?})(\\??)");
     private static final Pattern TOKEN = Pattern.compile(
-            "\\[\\^?+]?+(?:\\[:\\w+:]|\\\\.|[^]])*+]|\\(\\?(?::|<?[=!])|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\0[0-7]{0,2}|\\\\.|"
+            "\\(\\?#[^)]*\\)|\\[\\[:[<>]:]]|\\\\[1-7][0-7]{1,2}|\\[\\^?+]?+(?:\\[:\\w+:]|\\\\.|[^]])*+]|\\(\\?(?::|<?[=!])|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\0[0-7]{0,2}|\\\\.|"
                     + QUANTIFIER + "|.",
             Pattern.DOTALL);
     private static final Pattern IN_BRACKETS =
             Pattern.compile("\\[:\\w+:]|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\.|[]\\[&]");
+    private static final Pattern OCTAL = Pattern.compile("\\\\[1-7][0-7]+");
+    private static final Pattern COLLATED = Pattern.compile("\\[.*\\[([=.]).+\\1]");
     private static final Pattern LOOKAROUND = Pattern.compile("\\(\\?<?[=!]");
-    private static final Pattern BACKTRACKING = Pattern.compile(LOOKAROUND + "|\\\\[1-9mM]");
+    private static final Pattern BACKTRACKING = Pattern.compile(LOOKAROUND + "|\\\\([1-9]\\d*|[mM])");
     private static final Map<String, String> CLASSES = Map.ofEntries(
             Map.entry("alpha", "a-zA-Z"),
             Map.entry("alnum", "a-zA-Z0-9"),
@@ -200,14 +202,28 @@ public final class AdvancedPattern {
     private List<String> tokens(String body) {
         List<String> found = new ArrayList<>();
         boolean inComment = false;
+        int groups = 0;
         for (Matcher next = TOKEN.matcher(body); next.find(); ) {
             String token = next.group();
             inComment = isExpanded && (token.equals("#") || (inComment && !token.equals("\n")));
-            if (!inComment && !(isExpanded && token.isBlank())) {
-                found.add(token);
+            if (!inComment && !(isExpanded && token.isBlank()) && !token.startsWith("(?#")) {
+                found.add(usual(token, groups));
+                groups += token.equals("(") ? 1 : 0;
             }
         }
         return found;
+    }
+
+    /** The usual spelling of a token. Digits after a backslash are an octal code, unless there are so many groups. */
+    private static String usual(String token, int groups) {
+        if (OCTAL.matcher(token).matches() && Integer.parseInt(token.substring(1)) > groups) {
+            return "\\x" + Integer.toHexString(Integer.parseInt(token.substring(1), 8));
+        } else if (COLLATED.matcher(token).lookingAt()) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "[=a=] and [.a.] are not supported in a regular expression; list the characters themselves");
+        }
+        return token.equals("[[:<:]]") ? "\\m" : token.equals("[[:>:]]") ? "\\M" : token;
     }
 
     private void set(int flag) {

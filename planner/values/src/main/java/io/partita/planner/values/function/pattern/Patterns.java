@@ -53,8 +53,9 @@ public final class Patterns {
         String replacement = replacement(in.text(2), matcher.groupCount());
         StringBuffer replaced = new StringBuffer();
         try {
+            Search search = Search.of(matcher).betweenCharactersOf(in.text(0));
             boolean isWanted = true;
-            while (isWanted && matcher.find()) {
+            while (isWanted && search.find()) {
                 matcher.appendReplacement(replaced, replacement);
                 TextLength.require(replaced.length());
                 isWanted = isRepeated;
@@ -193,12 +194,13 @@ public final class Patterns {
     private static Search search(Inputs in, String flags) {
         String pattern = in.text(1);
         if (!pattern.startsWith(AdvancedPattern.MARK)) {
-            return Search.of(re2(in, pattern, flags));
+            return Search.of(re2(in, pattern, flags)).betweenCharactersOf(in.text(0));
         }
         StoppableText text =
                 new StoppableText(in.text(0), size(in, pattern.substring(AdvancedPattern.MARK.length())), in);
         return ADVANCED.get(List.of(pattern, flags), key -> AdvancedPattern.compile(pattern, flags))
-                .apply(text);
+                .apply(text)
+                .betweenCharactersOf(in.text(0));
     }
 
     private static long size(Inputs in, String pattern) {

@@ -19,6 +19,24 @@ record Search(
         return new Search(matcher::find, matcher::group, matcher.groupCount(), matcher::start, matcher::end);
     }
 
+    /** The same matches but for those within a character. After an empty match, both matchers move on by half of a surrogate pair. */
+    Search betweenCharactersOf(String text) {
+        BooleanSupplier whole = () -> {
+            boolean isFound;
+            do {
+                isFound = next.getAsBoolean();
+            } while (isFound && splits(text, start()));
+            return isFound;
+        };
+        return new Search(whole, groups, groupCount, from, to);
+    }
+
+    private static boolean splits(String text, int place) {
+        return place > 0
+                && place < text.length()
+                && Character.isSurrogatePair(text.charAt(place - 1), text.charAt(place));
+    }
+
     /** Finds the groups within a match; null if it cannot. */
     interface Groups {
         @Nullable

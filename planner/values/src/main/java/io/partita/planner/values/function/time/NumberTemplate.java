@@ -88,6 +88,10 @@ final class NumberTemplate {
                 "the pattern '" + pattern + "' can have one sign, before the point or after the last digit");
     }
 
+    int decimals() {
+        return fraction.length();
+    }
+
     /** The number of digits before the point. */
     private int places() {
         return (int) integer.chars().filter(Character::isDigit).count();

@@ -152,7 +152,9 @@ final class IndexKeyCheck {
                 QueryErrorCode.INVALID_DEFINITION,
                 RowRoom.name(table, item) + " has " + what + " in "
                         + RuleText.ofName(key.attribute().name()) + ", so the index \""
-                        + key.index().name() + "\" would lack it, and its updates would fail; " + cure);
+                        + key.index().name() + "\" would lack it"
+                        + (table.isMirror() ? "; at the source of the mirror, " : ", and its updates would fail; ")
+                        + cure);
     }
 
     private List<String> nulls(Item item) {
