@@ -1,6 +1,5 @@
 package io.partita.planner.binder.expression;
 
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
@@ -211,11 +210,7 @@ public record DocumentOperands(ExpressionBinder expressions) {
     /** Applies the rules for names to a way into a JSON value, if the sample shows a map there. */
     void checkMembers(Scalar json, List<String> names, Position written, Use use) {
         List<Scalar> steps = new ArrayList<>(List.of(asPath(json)));
-        if (expressions
-                .place(steps.get(0))
-                .knownShape(expressions.binding())
-                .types()
-                .contains(AttributeType.M)) {
+        if (expressions.place(steps.get(0)).showsObjects(expressions.binding())) {
             names.forEach(name -> steps.add(new Scalar.Constant(AttributeValue.of(name))));
             expressions
                     .place(new Scalar.Call(ScalarFunctions.STEP, steps))

@@ -1,5 +1,6 @@
 package io.partita.planner.binder.expression;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
@@ -13,6 +14,7 @@ import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.binder.context.BindingRefusals;
+import io.partita.planner.binder.scope.DocumentPlace;
 import io.partita.planner.binder.scope.KeyType;
 import io.partita.planner.binder.syntax.ComparisonFunctions;
 import io.partita.planner.binder.syntax.RowPredicates;
@@ -228,6 +230,14 @@ final class PredicateBinder {
         if (in.candidates().isEmpty()) {
             return new Scalar.Constant(AttributeValue.of(false));
         }
+        if (in.candidates().size() == 1
+                && in.candidates().get(0) instanceof Expression.PathExpression path
+                && (in.operand() instanceof Expression.StringLiteral
+                        || in.operand() instanceof Expression.NumberLiteral
+                        || in.operand() instanceof Expression.Parameter)
+                && holdsCollections(path)) {
+            return in(new Expression.InCollection(in.operand(), path, in.negated(), in.position()));
+        }
         boolean constant = isLiteral(in.operand());
         Scalar operand = operand(in.operand(), constant);
         List<Scalar> operands = new ArrayList<>(in.candidates().size() + 1);
@@ -266,6 +276,14 @@ final class PredicateBinder {
     }
 
     /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
+    /** Whether the sample of a document table shows lists or sets at a path, so that {@code x IN (tags)} means their elements. */
+    private boolean holdsCollections(Expression.PathExpression path) {
+        DocumentPlace place = expressions.place(expressions.bind(path));
+        return place.table() != null
+                && !place.table().isSqlTable()
+                && !place.knownShape(binding).after(new Path.Index(0)).types().isEmpty();
+    }
+
     private Scalar in(Expression.InCollection in) {
         // A cast to an array type converts no element. As candidates, they are compared by the type of the operand.
         Expression uncast = in.collection() instanceof Expression.Cast cast

@@ -81,19 +81,31 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
         }
         Scalar base = expressions.bind(new PathExpression(path.root(), steps.subList(0, names), path.position()));
         DocumentPlace place = DocumentPlace.of(base, scope);
-        return place.table() != null
-                        && !place.table().isSqlTable()
-                        && !isJson(base)
-                        && place.path().isTopLevel()
-                        && expressions
-                                .binding()
-                                .catalog()
-                                .samples()
-                                .forms(place.table())
-                                .showsJsonText(place.path().attribute())
-                ? PathSteps.stepInto(
-                        new Scalar.Call(ParsedText.JSON, List.of(base)), steps.subList(names, steps.size()))
-                : null;
+        boolean isText = place.table() != null
+                && !place.table().isSqlTable()
+                && !isJson(base)
+                && place.path().isTopLevel()
+                && expressions
+                        .binding()
+                        .catalog()
+                        .samples()
+                        .forms(place.table())
+                        .showsJsonText(place.path().attribute());
+        if (!isText) {
+            return null;
+        }
+        List<PathStep> arrows = steps.subList(names, steps.size());
+        expressions
+                .documents()
+                .checkMembers(
+                        base,
+                        arrows.stream()
+                                .takeWhile(NameStep.class::isInstance)
+                                .map(step -> ((NameStep) step).name().text())
+                                .toList(),
+                        path.position(),
+                        Use.READ);
+        return PathSteps.stepInto(new Scalar.Call(ParsedText.JSON, List.of(base)), arrows);
     }
 
     /** In the dialect {@code sql}, only a subscript right after a column may be that of an array. */

@@ -1,11 +1,14 @@
 package io.partita.planner.binder.expression;
 
+import com.google.common.base.Suppliers;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.bound.BoundRelation;
 import io.partita.planner.binder.scope.Scope;
+import io.partita.planner.catalog.sample.SampledOffsets;
+import io.partita.planner.catalog.sample.SampledTimes;
 import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Coercion;
@@ -23,6 +26,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -235,11 +239,23 @@ final class StoredOperands {
         if (table == null) {
             return isOpen && value instanceof Scalar.Column ? UsualValue.UNSEEN : UsualValue.OTHER;
         }
+        Path path = pathOf(value);
+        return path == null ? UsualValue.OTHER : usual(table, path);
+    }
+
+    private @Nullable Path pathOf(Scalar value) {
         Scope.NestedPath nested = scope().nestedPath(value);
         String attribute = types.attribute(value);
-        return nested == null && attribute == null
-                ? UsualValue.OTHER
-                : usual(table, nested == null ? Path.of(attribute) : nested.path());
+        return nested != null ? nested.path() : attribute == null ? null : Path.of(attribute);
+    }
+
+    /** Takes a sample when it is first asked. It has no times for a value that is no attribute or member of documents. */
+    Supplier<SampledTimes> sampledTimes(Scalar value) {
+        SqlTable table = scope == null ? null : documentTable(value);
+        Path path = table == null ? null : pathOf(value);
+        SampledOffsets sample =
+                path == null ? null : expressions.binding().catalog().offsets(table);
+        return Suppliers.memoize(() -> sample == null ? new SampledTimes(false, false, false) : sample.timesAt(path));
     }
 
     private UsualValue usual(SqlTable table, Path path) {

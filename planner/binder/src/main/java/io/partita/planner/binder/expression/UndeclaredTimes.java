@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.context.Binding;
 import io.partita.planner.catalog.sample.SampledForms;
+import io.partita.planner.catalog.sample.SampledTimes;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.catalog.sample.UsualValue;
 import io.partita.planner.catalog.table.SqlTable;
@@ -19,12 +20,22 @@ import io.partita.planner.values.type.ColumnDescription;
 import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decides where the values of documents are compared as times, although no declaration or cast says so. */
 record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
+    private static final Pattern DAY_OR_MONTH = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])(-[0-3]\\d)?");
+
+    /** What people type for a time, and what does not sort as ISO-8601 does. A cast reads it, or says why it cannot. */
+    private static final Pattern OTHER_SPELLING =
+            Pattern.compile("(?i)\\s*(\\d{4}[-/.]\\d\\d?([-/.]\\d\\d?)?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}|\\d{8}"
+                    + "|(\\d\\d?\\.?[- ])?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[- ](\\d\\d?,? )?\\d{4})"
+                    + "([ T]+\\d\\d?:\\d\\d(:[\\d.]+)?Z?( ?[-+][\\d:]+| [a-z/_]+)?)?\\s*");
+
     /**
      * Makes a time of each quoted timestamp beside a value that may be one. A lookup in a key stays one of the text, because a tool names an item
      * by it, and so does a range of a key whose sampled times sort as that text does. A value whose sample has times is a time beside another such value.
@@ -56,42 +67,70 @@ record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
             return operands;
         }
         TableSamples samples = binding.catalog().samples();
-        SampledTimes sample = table == null
-                ? null
-                : new SampledTimes(Suppliers.memoize(() -> samples.forms(table)), attribute, isKey);
+        Evidence sample = new Evidence(
+                table == null ? null : Suppliers.memoize(() -> samples.forms(table)),
+                attribute,
+                stored.sampledTimes(subject),
+                isKey);
         List<Scalar> typed = new ArrayList<>(operands);
         for (int place = 0; place < operands.size(); place++) {
             for (Scalar text : texts(written.get(place), operands.get(place))) {
                 Predicate<KnownValues> isTime = known -> known.value(text) instanceof AttributeValue.StringValue value
-                        && !isNoTime(value)
-                        && (sample == null
-                                ? TimeForm.exampleOf(value) != null
-                                : sample.asksForTime(
-                                        value, operands.stream().anyMatch(each -> isNoTime(known.value(each)))));
+                        && sample.asksForTime(
+                                value, () -> operands.stream().anyMatch(each -> isNoTime(known.value(each))));
                 if (text instanceof Scalar.Argument parameter
                         && binding.literals().type(text) == null) {
                     binding.parameters().readAsTimeIf(parameter.slot(), isTime);
                 }
                 if (binding.literals().answer(isTime)
                         || (text != operands.get(place) && binding.parameters().typed(text) != text)) {
-                    typed.set(place, Conversions.castOf(operands.get(place), SqlType.TIMESTAMP));
+                    typed.set(place, Conversions.castOf(withDay(operands.get(place)), SqlType.TIMESTAMP));
                 }
             }
         }
         return typed;
     }
 
-    /** What a sample, which is taken when it is needed, says of an attribute. */
-    private record SampledTimes(Supplier<SampledForms> forms, String attribute, boolean isKey) {
-        /** Whether the text of a date or timestamp would be compared wrongly as text. */
-        boolean asksForTime(AttributeValue text, boolean isBesideOtherText) {
+    /**
+     * What a sample says of a value. It is taken only for text that looks like a time.
+     *
+     * @param forms null for a member or an expression
+     */
+    private record Evidence(
+            @Nullable Supplier<SampledForms> forms,
+            @Nullable String attribute,
+            Supplier<SampledTimes> times,
+            boolean isKey) {
+        /** Whether the text of a time would be compared wrongly as text. */
+        boolean asksForTime(AttributeValue.StringValue text, BooleanSupplier isBesideOtherText) {
             AttributeValue form = TimeForm.exampleOf(text);
-            if (isKey || isBesideOtherText) {
-                return form != null && forms.get().sortsWrongly(attribute, form);
+            if (form != null) {
+                return forms == null
+                        || (isKey || isBesideOtherText.getAsBoolean()
+                                ? forms.get().sortsWrongly(attribute, form)
+                                        || (times.get().dates() && !isBesideOtherText.getAsBoolean())
+                                : forms.get().mayHoldTimes(attribute)
+                                        || times.get().dates()
+                                        || times.get().numbers());
+            } else if (DAY_OR_MONTH.matcher(text.value()).matches()) {
+                return !isKey && times.get().numbers();
             }
-            return (form != null && forms.get().mayHoldTimes(attribute))
-                    || forms.get().examples().get(attribute) instanceof AttributeValue.NumberValue;
+            return OTHER_SPELLING.matcher(text.value()).matches()
+                    && (times.get().timestamps()
+                            || times.get().dates()
+                            || (times.get().numbers() && TextReadings.number(text.value()) == null));
         }
+    }
+
+    /** A quoted month stands for its first day. */
+    private Scalar withDay(Scalar time) {
+        return expressions
+                        .binding()
+                        .literals()
+                        .answer(known -> known.value(time) instanceof AttributeValue.StringValue text
+                                && text.value().matches("\\d{4}-\\d\\d"))
+                ? ScalarFunctions.CONCATENATE.of(time, new Scalar.Constant(AttributeValue.of("-01")))
+                : time;
     }
 
     static Scalar asTime(Scalar value) {

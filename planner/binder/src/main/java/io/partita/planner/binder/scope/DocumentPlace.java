@@ -124,6 +124,20 @@ public record DocumentPlace(
         return isSampled ? shape(binding, false) : MemberNames.NONE;
     }
 
+    /** Whether that sample shows a map here, or the JSON text of one. */
+    public boolean showsObjects(Binding binding) {
+        Set<AttributeType> types = knownShape(binding).types();
+        return types.contains(AttributeType.M)
+                || (types.contains(AttributeType.S)
+                        && table != null
+                        && path.isTopLevel()
+                        && binding.catalog()
+                                .samples()
+                                .membersOfText(table, path.attribute())
+                                .types()
+                                .contains(AttributeType.M));
+    }
+
     /** A column of the values here, with their type if it has none and the sample shows just one. */
     public ColumnDescription typed(ColumnDescription column, Binding binding) {
         return column.type() != SqlType.ANY || column.holdsJson() || path.isTopLevel()

@@ -3,7 +3,9 @@ package io.partita.planner.binder.table;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Expression;
 import io.partita.planner.binder.context.Binding;
+import io.partita.planner.binder.expression.ScalarTypes;
 import io.partita.planner.catalog.column.ColumnConversion;
 import io.partita.planner.catalog.sample.SampledForms;
 import io.partita.planner.catalog.sample.SampledOffsets;
@@ -11,6 +13,7 @@ import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunctions;
 import io.partita.planner.values.expression.StoredValue;
+import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.form.ExampleForm.Effect;
 import io.partita.planner.values.form.StoredTime;
@@ -125,7 +128,43 @@ public record WrittenForms(Binding binding, SqlTable table, Map<String, Attribut
         }
 
         boolean isLeftToStoredValue = replaces && isTime && example.type() == AttributeType.N;
-        return isLeftToStoredValue ? value : new ExampleForm(attribute, example, effect(attribute, isTime)).of(value);
+        return isLeftToStoredValue
+                ? value
+                : new ExampleForm(
+                                attribute,
+                                example,
+                                value.has(Scalar.Now.class::isInstance) ? Effect.EXACT : effect(attribute, isTime))
+                        .of(value);
+    }
+
+    /** The type of a value. In a document table, a parameter that was bound as a time is one. */
+    public SqlType typeOf(Scalar value, ScalarTypes types) {
+        SqlType bound = types.of(binding.parameters().typed(value));
+        return !table.isSqlTable() && bound.isTemporal() ? bound : types.of(value);
+    }
+
+    /** Gives a quoted time without a zone the form of the instants in an undeclared attribute, and checks text among JSON objects. */
+    public Scalar ofText(String attribute, Expression written, Scalar value) {
+        boolean isOpen = written instanceof Expression.StringLiteral || written instanceof Expression.Parameter;
+        if (table.isSqlTable()
+                || table.column(attribute).isPresent()
+                || typeOf(attribute) != null
+                || stated(attribute) != null
+                || !binding.options().dialect().isSql()
+                || !(isOpen
+                        || (written instanceof Expression.Arithmetic joined
+                                && joined.operator() == Expression.ArithmeticOperator.CONCATENATE))
+                || !(sampled(attribute) instanceof StringValue example)) {
+            return value;
+        }
+        boolean applies = ExampleForm.isJson(example)
+                ? binding.catalog()
+                        .samples()
+                        .membersOfText(table, attribute)
+                        .types()
+                        .contains(AttributeType.M)
+                : isOpen && TimeValues.isInstant(example);
+        return applies ? new ExampleForm(attribute, example, Effect.COMPLETES).of(value) : value;
     }
 
     /** The sampled forms of the declared timestamps in the primary key of a document table. */

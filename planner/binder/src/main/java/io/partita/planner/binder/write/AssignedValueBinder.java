@@ -61,16 +61,20 @@ final class AssignedValueBinder {
     }
 
     /** Returns the form of an attribute. A time for the attribute by which items expire has to be a number. */
-    static StoredForm form(Binding binding, SqlTable table, String name, SqlType shown, StoredForm.Origin origin) {
+    static StoredForm form(Binding binding, SqlTable table, String name, SqlType ofAll, StoredForm.Origin origin) {
+        // A few stray values change neither the type nor the form of a new one.
+        SqlType shown = ofAll == SqlType.ANY
+                        && !table.isSqlTable()
+                        && table.column(name).isEmpty()
+                ? binding.catalog().samples().forms(table).usualType(name)
+                : ofAll;
         boolean isExpiry = origin == StoredForm.Origin.TIME
                 && shown.stored() != AttributeType.S
                 && table.definition().columns().stream()
                         .noneMatch(column -> column.name().equals(name))
                 && expiresBy(binding, table, name);
-        // A few stray values among times since 1970 do not change the form of a new one.
-        AttributeValue example = (shown == SqlType.NUMBER
-                                || (shown == SqlType.ANY
-                                        && (origin == StoredForm.Origin.TIME || origin == StoredForm.Origin.UNTYPED)))
+
+        AttributeValue example = shown == SqlType.NUMBER
                         && table.column(name).isEmpty()
                         && binding.catalog().samples().forms(table).examples().get(name)
                                 instanceof AttributeValue.NumberValue number
@@ -128,7 +132,7 @@ final class AssignedValueBinder {
                 : null;
     }
 
-    private static boolean isUntyped(Expression written) {
+    static boolean isUntyped(Expression written) {
         return written instanceof Expression.StringLiteral
                 || written instanceof Expression.Parameter
                 || (written instanceof Expression.PathExpression path && ConflictScope.isExcluded(path));

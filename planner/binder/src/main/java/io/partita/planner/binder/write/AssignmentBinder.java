@@ -327,7 +327,7 @@ final class AssignmentBinder {
         if (table.column(path.attribute()).filter(Column::isDocument).isPresent()) {
             binding.parameters().keepText(written);
         }
-        SqlType type = expressions.types().of(value);
+        SqlType type = forms.typeOf(value, expressions.types());
         boolean isArray = type == SqlType.LIST && binding.has(Meaning.JSON_VALUES) && !table.isSqlTable();
         boolean standsForStored = (type == SqlType.JSON || isArray)
                 && !(table.isSqlTable() && table.column(path.attribute()).isPresent())
@@ -342,6 +342,7 @@ final class AssignmentBinder {
                     withDefaultsAsShown(path, written, value),
                     isConverted ? SqlType.ANY : type,
                     true);
+            value = forms.ofText(path.attribute(), written, value);
         } else if (typeOf(path) != null) {
             value = forms.ofTyped(path.toString(), typeOf(path), value, true);
         }

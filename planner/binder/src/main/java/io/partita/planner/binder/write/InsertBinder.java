@@ -324,7 +324,7 @@ public final class InsertBinder {
     }
 
     private Scalar inStoredForm(String attribute, Scalar value) {
-        SqlType type = values.types().of(value);
+        SqlType type = forms.typeOf(value, values.types());
         if (type.isTimestamp()) {
             givenTimes.add(attribute);
         }
@@ -390,7 +390,7 @@ public final class InsertBinder {
             Scalar formed =
                     insert.source() instanceof InsertValue && values.types().of(value) == SqlType.STRING
                             ? value
-                            : inStoredForm(name, value);
+                            : forms.ofText(name, row.get(i), inStoredForm(name, value));
             operands.add(asShown(
                     name,
                     row.get(i),
@@ -416,7 +416,7 @@ public final class InsertBinder {
                 attribute,
                 target.scope().shownType(attribute),
                 AssignedValueBinder.origin(written, values.types().of(value)));
-        if (literal != null && literal != AttributeType.S) {
+        if (literal != null && literal != AttributeType.S && !(literal == AttributeType.L && form.showsSets())) {
             return value;
         }
         Scalar shaped = value;

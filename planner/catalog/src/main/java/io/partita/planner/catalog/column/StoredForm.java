@@ -86,7 +86,23 @@ public record StoredForm(
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
-        return value instanceof StringValue text ? replacing(text, null, arguments) : value;
+        return value instanceof StringValue text
+                ? replacing(text, null, arguments)
+                : value != null && standsForSet(value) ? asSet(value, arguments) : value;
+    }
+
+    /** Whether a value is a list for an attribute in which the sample shows sets. Arrays are the only collections of SQL and JDBC. */
+    public boolean standsForSet(AttributeValue value) {
+        return value.type() == AttributeType.L && showsSets() && origin != Origin.CAST;
+    }
+
+    public boolean showsSets() {
+        return shown.stored() != null && shown.stored() != AttributeType.L && ARRAYS.contains(shown.stored());
+    }
+
+    /** Returns null for an empty list. */
+    public @Nullable AttributeValue asSet(AttributeValue list, Arguments arguments) {
+        return document(new StringValue(ValueJson.of(list)), Objects.requireNonNull(shown.stored()), null, arguments);
     }
 
     /** Whether text would change the type of the column without being meant to. */

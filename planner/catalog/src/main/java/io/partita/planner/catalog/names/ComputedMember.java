@@ -22,7 +22,7 @@ public record ComputedMember(SqlTable table, Path map, Position written, Functio
                         map.steps().stream(), names.apply(arguments).stream().map(Path.Name::new))
                 .toList();
         MemberSlips slips = new MemberSlips(samples, options);
-        slips.check(table, new Path(map.attribute(), steps), written, UnsampledName.Use.READ, name -> true);
+        slips.check(table, new Path(map.attribute(), steps), written, UnsampledName.Use.READ, true, name -> true);
         return slips.checked();
     }
 }

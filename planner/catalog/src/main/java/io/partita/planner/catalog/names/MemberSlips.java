@@ -1,11 +1,15 @@
 package io.partita.planner.catalog.names;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.catalog.constraint.RuleText;
 import io.partita.planner.catalog.sample.MemberNames;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.catalog.table.SqlTable;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.type.SqlType;
 import java.util.ArrayList;
@@ -35,8 +39,18 @@ final class MemberSlips {
         this.options = options;
     }
 
-    /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
-    void check(SqlTable table, Path path, Position written, UnsampledName.Use use, Predicate<String> isDeliberate) {
+    /**
+     * The JSON of a SQL table has PostgreSQL's rules, which know no typos.
+     *
+     * @param readsText whether the path also leads into JSON text, as an arrow does
+     */
+    void check(
+            SqlTable table,
+            Path path,
+            Position written,
+            UnsampledName.Use use,
+            boolean readsText,
+            Predicate<String> isDeliberate) {
         firstOfLast = slips.size();
         if (path.isTopLevel() && use == UnsampledName.Use.ASSIGNED && isUnsampled(table, path)) {
             assigned.add(path);
@@ -51,6 +65,20 @@ final class MemberSlips {
         }
         samples.recent(table, false);
         MemberNames seen = samples.memberNames(table).within(path.attribute());
+        MemberNames ofText = table.isSqlTable() || seen.types().contains(AttributeType.M)
+                ? MemberNames.NONE
+                : samples.membersOfText(table, path.attribute());
+        if (ofText.types().contains(AttributeType.M) && path.steps().get(0) instanceof Path.Name first) {
+            if (!readsText && use == UnsampledName.Use.READ) {
+                throw new QueryException(
+                        QueryErrorCode.TYPE_MISMATCH,
+                        "\"" + path.attribute() + "\" holds JSON as text, which only an arrow enters; write "
+                                + RuleText.ofName(path.attribute()) + " ->> '"
+                                + first.name().replace("'", "''") + "'",
+                        written);
+            }
+            seen = ofText;
+        }
         // A declaration allows any member but a likely typo. Items outside the sample may have a map that it lacks.
         boolean mayBeUnknown = table.column(path.attribute()).isEmpty()
                 && (!seen.types().isEmpty() || !(samples.isWhole(table) || samples.isDenied(table.name())));

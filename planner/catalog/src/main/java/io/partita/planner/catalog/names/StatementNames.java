@@ -2,6 +2,7 @@ package io.partita.planner.catalog.names;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.parser.syntax.Arrows;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
@@ -240,6 +241,7 @@ public final class StatementNames {
                 path,
                 written,
                 use,
+                deliberateDepth > 0 || steps.stream().allMatch(Arrows::isArrow),
                 member -> deliberateDepth > 0
                         || steps.stream()
                                 .anyMatch(step -> step instanceof NameStep name

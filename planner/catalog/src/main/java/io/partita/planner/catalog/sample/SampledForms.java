@@ -1,6 +1,7 @@
 package io.partita.planner.catalog.sample;
 
 import io.partita.engine.api.gate.ForeignTimes;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
@@ -9,10 +10,12 @@ import io.partita.planner.values.expression.Truth;
 import io.partita.planner.values.form.ExampleForm;
 import io.partita.planner.values.form.LooseTimes;
 import io.partita.planner.values.form.TimeForm;
+import io.partita.planner.values.type.SqlType;
 import io.partita.planner.values.type.ValueJson;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -55,12 +58,16 @@ public final class SampledForms {
     private final Map<String, Set<StringValue>> unsorted = new HashMap<>();
 
     private final Set<String> withoutTimes = new HashSet<>();
+    private final Map<String, AttributeType> usualTypes = new HashMap<>();
 
     public SampledForms(List<Item> items) {
         Map<String, Integer> values = new HashMap<>();
+        Map<String, Map<AttributeType, Integer>> types = new HashMap<>();
         Map<String, List<AttributeValue>> forms = new HashMap<>();
         items.forEach(item -> item.attributes().forEach((name, value) -> {
             AttributeValue form = ExampleForm.formOf(value);
+            types.computeIfAbsent(name, none -> new EnumMap<>(AttributeType.class))
+                    .merge(value.type(), Truth.isKnown(value) ? 1 : 0, Integer::sum);
             values.merge(name, Truth.isKnown(value) ? 1 : 0, Integer::sum);
             if (form != null) {
                 forms.computeIfAbsent(name, none -> new ArrayList<>()).add(form);
@@ -89,6 +96,11 @@ public final class SampledForms {
             }
         }));
         values.forEach((name, count) -> {
+            types.get(name).forEach((type, ofType) -> {
+                if (ofType > 0 && ofType >= AGREEMENT * count) {
+                    usualTypes.put(name, type);
+                }
+            });
             if (count > 0 && !spellings.containsKey(name) && !unsorted.containsKey(name)) {
                 withoutTimes.add(name);
             }
@@ -116,6 +128,11 @@ public final class SampledForms {
                 counts.keySet(),
                 Comparator.<AttributeValue>comparingLong(counts::get)
                         .thenComparing(form -> ValueJson.of(form).length()));
+    }
+
+    /** The type that nearly all values of an attribute have, or else ANY. */
+    public SqlType usualType(String attribute) {
+        return usualTypes.containsKey(attribute) ? SqlType.of(usualTypes.get(attribute)) : SqlType.ANY;
     }
 
     /** A value in the usual form of each attribute that has one. It is the value of no item. */

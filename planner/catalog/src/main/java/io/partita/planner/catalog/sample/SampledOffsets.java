@@ -59,6 +59,10 @@ public record SampledOffsets(TableSamples samples, SqlTable table, boolean isOnE
         }
     }
 
+    public SampledTimes timesAt(Path path) {
+        return samples.planned(table, new SampledTimes.Question(path));
+    }
+
     /** The usual kind of the values at a path of documents. */
     public UsualValue usualAt(Path path) {
         return samples.planned(table, new UsualValue.Question(path));

@@ -16,6 +16,7 @@ import io.partita.planner.catalog.table.Column;
 import io.partita.planner.catalog.table.SqlTable;
 import io.partita.planner.catalog.table.TableColumns;
 import io.partita.planner.values.error.QueryException;
+import io.partita.planner.values.implicit.ParsedText;
 import io.partita.planner.values.session.Meter;
 import io.partita.planner.values.type.SqlType;
 import java.time.InstantSource;
@@ -245,6 +246,17 @@ public final class TableSamples {
     /** Some items of the present sample of a document table. It reads nothing. */
     public List<Item> presentItems(SqlTable table) {
         return table.isSqlTable() ? List.of() : slot(table).firstItems;
+    }
+
+    /** What the first items of a statement's sample show within the JSON text of an attribute. */
+    public MemberNames membersOfText(SqlTable table, String attribute) {
+        return !forms(table).showsJsonText(attribute)
+                ? MemberNames.NONE
+                : MemberNames.of(slot(table).firstItems.stream()
+                                .flatMap(item -> Stream.ofNullable(ParsedText.read(item.get(attribute))))
+                                .map(document -> Item.of(Map.of(attribute, document)))
+                                .toList())
+                        .within(attribute);
     }
 
     /** The forms of times and JSON in the sample of a statement. */

@@ -174,8 +174,10 @@ public record View(
         return new QueryException(
                 QueryErrorCode.WRONG_OBJECT,
                 "\"" + name + "\" is a view" + (of.isEmpty() ? "" : " of " + of)
-                        + ", which can be read only, and dropped by DROP VIEW"
-                        + (of.isEmpty() ? "" : "; name the table itself here"),
+                        + ", which this statement does not take; DROP VIEW drops it"
+                        + (of.isEmpty()
+                                ? ""
+                                : ". DELETE with its condition removes only its rows, while a statement on a table affects all"),
                 position);
     }
 }

@@ -15,7 +15,9 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.Temporal;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class Moments {
     /** From this magnitude on, a number counts milliseconds instead of seconds. */
     public static final BigDecimal LEAST_MILLISECONDS = new BigDecimal("1E11");
+
+    private static final Pattern DATE_DIGITS = Pattern.compile("(19|20)\\d{6}");
 
     private Moments() {}
 
@@ -86,6 +90,19 @@ public final class Moments {
         throw new QueryException(
                 QueryErrorCode.INVALID_VALUE,
                 clause + " takes a timestamp, such as TIMESTAMP '2026-05-17 09:30:00' or NOW() - INTERVAL '5' MINUTE");
+    }
+
+    /** The date that a number such as 20240501 spells, or null. As seconds, it would be a day of 1970. */
+    public static @Nullable LocalDate ofDigits(AttributeValue value) {
+        try {
+            return value instanceof NumberValue number
+                            && number.value().precision() - number.value().scale() == 8
+                            && DATE_DIGITS.matcher(number.text()).matches()
+                    ? LocalDate.parse(number.text(), DateTimeFormatter.BASIC_ISO_DATE)
+                    : null;
+        } catch (DateTimeException noDate) {
+            return null;
+        }
     }
 
     /** Whether a number counts milliseconds since 1970, and not seconds. */

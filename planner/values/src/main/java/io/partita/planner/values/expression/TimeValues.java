@@ -108,7 +108,7 @@ public final class TimeValues {
 
     /**
      * Operand, and the type as which it is compared: see {@link #comparable}. Data that is no such date or time is NULL, and
-     * a constant is an error. With a third operand, text may continue after a timestamp, or spell the number of one.
+     * a constant is an error. With a third operand, text may continue after a timestamp, or spell the number of one, and a number may spell a date.
      */
     static @Nullable AttributeValue order(List<Scalar> operands, Row row, Arguments arguments) {
         Scalar operand = operands.get(0);
@@ -124,7 +124,8 @@ public final class TimeValues {
         } else if (operand.isConstant()) {
             return constant(value, type, arguments);
         }
-        AttributeValue time = comparable(value, type, arguments);
+        LocalDate day = operands.size() > 2 ? Moments.ofDigits(value) : null;
+        AttributeValue time = comparable(day == null ? value : AttributeValue.of(day.toString()), type, arguments);
         if (time == null && operands.size() > 2) {
             time = value instanceof StringValue text
                             && EPOCH.matcher(text.value()).matches()

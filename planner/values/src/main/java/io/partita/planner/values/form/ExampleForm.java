@@ -3,9 +3,12 @@ package io.partita.planner.values.form;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.values.error.QueryErrorCode;
+import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.expression.Arguments;
 import io.partita.planner.values.expression.Scalar;
 import io.partita.planner.values.expression.ScalarFunction;
+import io.partita.planner.values.expression.TimeValues;
 import io.partita.planner.values.row.Row;
 import io.partita.planner.values.type.ValueJson;
 import java.util.List;
@@ -21,7 +24,9 @@ public record ExampleForm(String name, AttributeValue example, Effect effect) im
     public enum Effect {
         /** It takes the form, and loses the digits of a second that the example lacks. */
         EXACT,
-        CONVERTS
+        CONVERTS,
+        /** Only a time without a zone takes the form. */
+        COMPLETES
     }
 
     public Scalar of(Scalar value) {
@@ -66,13 +71,32 @@ public record ExampleForm(String name, AttributeValue example, Effect effect) im
     }
 
     private AttributeValue formed(AttributeValue value, Arguments arguments) {
-        if (isJson(example)) {
-            return value.type() == AttributeType.M || value.type() == AttributeType.L
+        if (isJson(example) && value instanceof StringValue text) {
+            requireJson(text.value().strip());
+            return value;
+        } else if (isJson(example)) {
+            return effect != Effect.COMPLETES && (value.type() == AttributeType.M || value.type() == AttributeType.L)
                     ? AttributeValue.of(ValueJson.of(value))
                     : value;
         }
-        return value instanceof StringValue time && TimeForm.isTime(time)
+        return value instanceof StringValue time
+                        && TimeForm.isTime(time)
+                        && !(effect == Effect.COMPLETES && TimeValues.isInstant(time))
                 ? TimeForm.likeExample(time, example, effect == Effect.EXACT, name, arguments)
                 : value;
+    }
+
+    private void requireJson(String text) {
+        try {
+            if (text.startsWith("{") || text.startsWith("[")) {
+                AttributeValue unused = ValueJson.parse(text);
+            }
+        } catch (QueryException malformed) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_TEXT,
+                    "\"" + name + "\" holds JSON as text, and the new text is none: " + malformed.getMessage()
+                            + "; correct it, or join objects with " + name + "::jsonb || '{…}'",
+                    malformed);
+        }
     }
 }

@@ -26,6 +26,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
@@ -59,6 +60,8 @@ public final class TimeForm {
     /** Smaller numbers are more likely counts, years, or dates such as 20240501. */
     private static final BigDecimal LEAST_EVIDENT = new BigDecimal("1E8");
 
+    private static final BigDecimal LEAST_MICROSECONDS = new BigDecimal("1E15");
+
     private static final String MICROSECONDS = "0000-01-01T00:00:00.000000";
     private static final int MINUTE = "0000-01-01T00:00".length();
 
@@ -84,8 +87,8 @@ public final class TimeForm {
     /** Whether text without a type is evidently meant to take the form of the stored value. */
     public static boolean isEvident(StringValue time, AttributeValue stored) {
         return stored instanceof NumberValue number
-                ? number.value().compareTo(LEAST_EVIDENT) >= 0
-                : Moments.of(time) instanceof LocalDateTime;
+                ? number.value().compareTo(LEAST_EVIDENT) >= 0 || Moments.ofDigits(number) != null
+                : !TimeValues.isInstant(time);
     }
 
     /** The conditions under which the stored value may have another form than this time. */
@@ -123,7 +126,10 @@ public final class TimeForm {
      * @throws QueryException INVALID_VALUE if the number would be read in the other unit
      */
     public static AttributeValue like(StringValue time, AttributeValue stored, String name, Arguments arguments) {
-        if (stored instanceof NumberValue number) {
+        if (Moments.ofDigits(stored) != null) {
+            return AttributeValue.of(Integer.parseInt(DateTimeFormatter.BASIC_ISO_DATE.format(
+                    LocalDate.ofInstant(instant(time, stored, arguments), arguments.timeZone()))));
+        } else if (stored instanceof NumberValue number) {
             Moments.warnIfAmbiguous(number, arguments);
             return number(instant(time, stored, arguments), number.value(), name);
         } else if (stored instanceof StringValue text && isTime(text)) {
@@ -266,6 +272,12 @@ public final class TimeForm {
     }
 
     private static AttributeValue number(Instant instant, BigDecimal stored, String name) {
+        if (stored.compareTo(LEAST_MICROSECONDS) >= 0) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "\"" + name
+                            + "\" holds a finer unit than milliseconds since 1970; assign the number itself, as in UNIX_TIMESTAMP(…) * 1000000");
+        }
         boolean inMilliseconds = Moments.isMilliseconds(stored);
         BigDecimal exact = BigDecimal.valueOf(instant.getEpochSecond())
                 .add(BigDecimal.valueOf(instant.getNano(), 9))

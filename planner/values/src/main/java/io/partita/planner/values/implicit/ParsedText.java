@@ -31,7 +31,10 @@ public enum ParsedText implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return read(operands.get(0).evaluate(row, arguments));
+    }
+
+    public static @Nullable AttributeValue read(@Nullable AttributeValue value) {
         try {
             return value instanceof AttributeValue.StringValue text ? ValueJson.parse(text.value()) : value;
         } catch (QueryException noJson) {

@@ -59,6 +59,9 @@ final class KeptForm {
         } else if (isTimeForNumber(value)) {
             assumptions.add(NEEDS_ITEM);
             return AttributeValue.of(0);
+        } else if (isListForSet(value)) {
+            assumptions.add(NEEDS_ITEM);
+            return value;
         } else if (value instanceof StringValue text && column.stored() == null && form.showsOtherThanText()) {
             AttributeValue scalar = form.scalar(text, form.shown().stored());
             assumptions.add(scalar == null ? NEEDS_ITEM : new HasType(path, scalar.type()));
@@ -89,7 +92,10 @@ final class KeptForm {
     @Nullable
     AttributeValue following(AttributeValue value, Item item) {
         AttributeValue before = path.in(item);
-        if (before != null && (isJsonDocument(value) || (mayStandForSet(value) && SETS.contains(before.type())))) {
+        if (isListForSet(value) && (before == null || before.type() != AttributeType.L)) {
+            return form.asSet(value, arguments);
+        } else if (before != null
+                && (isJsonDocument(value) || (mayStandForSet(value) && SETS.contains(before.type())))) {
             AttributeValue kept = JsonColumnValue.replacing(value, before);
             return kept == null && !column.isRequired() ? null : column.assign(kept == null ? value : kept, arguments);
         } else if (isTimeForNumber(value) && before instanceof NumberValue) {
@@ -146,6 +152,10 @@ final class KeptForm {
                 && column.stored() == null
                 && !column.isOfSqlTable()
                 && form.origin() != StoredForm.Origin.CAST;
+    }
+
+    private boolean isListForSet(AttributeValue value) {
+        return column.stored() == null && !column.isOfSqlTable() && form.standsForSet(value);
     }
 
     private boolean isDeclaredDocument() {

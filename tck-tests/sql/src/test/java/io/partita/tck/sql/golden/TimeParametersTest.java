@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -79,6 +80,30 @@ class TimeParametersTest {
 
                     assertThat(counts).as(test).containsExactly(1, 1, 2, 0);
                     assertThat(update.executeBatch()).as(test).containsExactly(1, 1, 2, 0);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "over HTTP: {0}")
+    @ValueSource(booleans = {false, true})
+    void aWrittenTimeTakesTheFormOfTheOthers(boolean overHttp) throws SQLException {
+        try (Session session = new Session(overHttp)) {
+            session.run("CREATE TABLE events (pk STRING PARTITION KEY, sk STRING SORT KEY)");
+            session.run(
+                    "INSERT INTO events VALUE {'pk': 'a', 'sk': '2024-05-01T07:00:00.000Z', 'made': '2024-01-01T00:00:00.000Z'}");
+            Connection berlin = session.database().connection(Map.of("timeZone", "Europe/Berlin"));
+            try (PreparedStatement upsert =
+                            berlin.prepareStatement("UPSERT INTO events (pk, sk, made) VALUES ('a', ?, ?)");
+                    PreparedStatement query = berlin.prepareStatement("SELECT sk || ' ' || made FROM events")) {
+                upsert.setObject(1, LocalDateTime.parse("2024-05-01T09:00"));
+                upsert.setObject(2, LocalDateTime.parse("2024-05-01T10:00"));
+                upsert.executeUpdate();
+
+                try (ResultSet rows = query.executeQuery()) {
+                    assertThat(rows.next()).isTrue();
+                    assertThat(rows.getString(1)).isEqualTo("2024-05-01T07:00:00.000Z 2024-05-01T08:00:00.000Z");
+                    assertThat(rows.next()).isFalse();
                 }
             }
         }

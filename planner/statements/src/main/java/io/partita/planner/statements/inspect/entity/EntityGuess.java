@@ -273,7 +273,7 @@ final class EntityGuess {
         long most = foretold(plain);
         for (KeyGuard guard : Stream.concat(
                         templates.stream().map(KeyTemplate::guard).filter(Objects::nonNull),
-                        KeyGuard.candidates(attributes, items, name))
+                        KeyGuard.candidates(attributes, plain.inputs().toList(), items, name))
                 .toList()) {
             KeyTemplate candidate = new KeyTemplate(plain.key(), plain.parts(), guard);
             long foretold = foretold(candidate);

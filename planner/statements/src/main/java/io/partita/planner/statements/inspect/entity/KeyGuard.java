@@ -16,13 +16,18 @@ import java.util.stream.Stream;
 record KeyGuard(String sql, Predicate<Item> test) {
     private static final int MOST_VALUES = 12;
 
-    /** The conditions that may tell the items with a key from the others: that an attribute has a value, or one of some values. */
-    static Stream<KeyGuard> candidates(List<String> attributes, List<Item> items, String key) {
-        return Stream.concat(
-                attributes.stream()
-                        .map(name -> new KeyGuard(
-                                ProposalText.name(name) + " IS NOT NULL", item -> Truth.isKnown(item.get(name)))),
-                attributes.stream().flatMap(name -> ofValues(name, items, key).stream()));
+    /** The conditions that may tell the items with a key from the others: that an attribute has a value, or one of some values. The values of the inputs of the key come first. */
+    static Stream<KeyGuard> candidates(List<String> attributes, List<String> inputs, List<Item> items, String key) {
+        return Stream.of(
+                        attributes.stream()
+                                .filter(inputs::contains)
+                                .flatMap(name -> ofValues(name, items, key).stream()),
+                        attributes.stream()
+                                .map(name -> new KeyGuard(
+                                        ProposalText.name(name) + " IS NOT NULL",
+                                        item -> Truth.isKnown(item.get(name)))),
+                        attributes.stream().flatMap(name -> ofValues(name, items, key).stream()))
+                .flatMap(guards -> guards);
     }
 
     private static Optional<KeyGuard> ofValues(String attribute, List<Item> items, String key) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.catalog.names.Misspellings;
 import io.partita.planner.catalog.names.UnsampledName;
+import io.partita.planner.values.implicit.ParsedText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class MissingNames {
         }
         List<Path.Step> further = steps.subList(1, steps.size());
         if (steps.get(0) instanceof Path.Name member) {
-            return value instanceof AttributeValue.MapValue map
+            return ParsedText.read(value) instanceof AttributeValue.MapValue map
                     && has(map.entries().get(member.name()), further);
         }
         return value instanceof AttributeValue.ListValue list
