@@ -39,7 +39,7 @@ class FormatterTest {
                     select a and (b or c) from t                 | SELECT a AND (b OR c) FROM t
                     select not (a = 1) from t                    | SELECT NOT a = 1 FROM t
                     select (not a) = 1 from t                    | SELECT (NOT a) = 1 FROM t
-                    select (a = b) = c, a = (b = c) from t       | SELECT a = b = c, a = (b = c) FROM t
+                    select (a = b) = c, a = (b = c) from t       | SELECT (a = b) = c, a = (b = c) FROM t
                     select - - 1, -(-a), - + a from t            | SELECT 1, - -a, - +a FROM t
                     select a != 1 from t                         | SELECT a <> 1 FROM t
                     select a in [1, 2], a in <<1>> from t        | SELECT a IN (1, 2), a IN (1) FROM t

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ public final class ChunkCache implements CacheRoom.Tenant {
     private static final int CHANGE_BYTES = 96;
 
     private final CacheRoom room;
+
+    /** Readers of one chunk take turns. Otherwise the charts of a dashboard would all read it, and each would replace the columns of the others. */
+    private final Object[] turns = Stream.generate(Object::new).limit(251).toArray();
 
     /** By their first keys. They do not overlap. */
     private final NavigableMap<byte[], Span> spans = new TreeMap<>(KeyOrder::compare);
@@ -96,7 +100,11 @@ public final class ChunkCache implements CacheRoom.Tenant {
             @Nullable ColumnChunk chunk,
             List<WriteBatch.Change> changes,
             int epoch,
-            @Nullable Span span) {}
+            @Nullable Span span) {
+        boolean has(ChunkShape shape) {
+            return chunk != null && chunk.has(shape);
+        }
+    }
 
     public ChunkCache(CacheRoom room) {
         this.room = room;
@@ -105,14 +113,24 @@ public final class ChunkCache implements CacheRoom.Tenant {
     /** The first items of a range within one keyspace, in a state that does not change. */
     public ChunkRows rows(OrderedReads state, long version, byte[] from, byte[] to, ChunkShape shape) {
         Found found = find(from, to, version);
-        ColumnChunk known = found.chunk;
-        if (known != null && known.has(shape)) {
-            return new ChunkRows(
-                    !found.changes.isEmpty() && ChunkMask.covers(known, from, to)
-                            ? mask(Objects.requireNonNull(found.span), known, shape, found.changes)
-                            : new ChunkMask(known, shape, from, to, found.changes),
-                    shape);
+        if (!found.has(shape)) {
+            synchronized (turns[Math.floorMod(Arrays.hashCode(found.from), turns.length)]) {
+                found = find(from, to, version);
+                if (!found.has(shape)) {
+                    return read(state, version, from, to, shape, found);
+                }
+            }
         }
+        ColumnChunk known = Objects.requireNonNull(found.chunk);
+        return new ChunkRows(
+                !found.changes.isEmpty() && ChunkMask.covers(known, from, to)
+                        ? mask(Objects.requireNonNull(found.span), known, shape, found.changes)
+                        : new ChunkMask(known, shape, from, to, found.changes),
+                shape);
+    }
+
+    private ChunkRows read(OrderedReads state, long version, byte[] from, byte[] to, ChunkShape shape, Found found) {
+        ColumnChunk known = found.chunk;
         boolean isSame = known != null && known.generation == shape.generation() && found.changes.isEmpty();
         Set<Path> paths = new LinkedHashSet<>(shape.paths());
         if (isSame) {

@@ -182,6 +182,26 @@ final class ChunkCacheTest {
     }
 
     @Test
+    void reportsThatBeginTogetherReadEachItemAtMostOnceForEachColumn() {
+        try (OrderedStore store = new HeapStore()) {
+            write(store, new Random(1), KEYS);
+            AtomicInteger read = new AtomicInteger();
+            try (OrderedStore.State state = store.freeze()) {
+                IntStream.range(0, 12)
+                        .mapToObj(report -> CompletableFuture.runAsync(
+                                () -> check(state, 0, KEYS, List.of(PATHS.get(report % PATHS.size())), read),
+                                task -> new Thread(task).start()))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+                assertThat(read.getAndSet(0)).isBetween(1, PATHS.size() * KEYS);
+
+                check(state, 0, KEYS, PATHS, read);
+            }
+            assertThat(read).hasValue(0);
+        }
+    }
+
+    @Test
     void aFullCacheStaysWithinItsRoom() {
         try (OrderedStore store = new HeapStore()) {
             Random random = new Random(1);

@@ -275,7 +275,6 @@ final class PredicateBinder {
         return equality(ScalarFunctions.IN, written, operands);
     }
 
-    /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
     /** Whether the sample of a document table shows lists or sets at a path, so that {@code x IN (tags)} means their elements. */
     private boolean holdsCollections(Expression.PathExpression path) {
         DocumentPlace place = expressions.place(expressions.bind(path));
@@ -284,6 +283,7 @@ final class PredicateBinder {
                 && !place.knownShape(binding).after(new Path.Index(0)).types().isEmpty();
     }
 
+    /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
     private Scalar in(Expression.InCollection in) {
         // A cast to an array type converts no element. As candidates, they are compared by the type of the operand.
         Expression uncast = in.collection() instanceof Expression.Cast cast
