@@ -268,6 +268,10 @@
                     <exclude>org/apache/hc/client5/http/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/async/**</exclude>
                     <exclude>org/apache/hc/client5/http/impl/nio/**</exclude>
+                    <exclude>org/apache/hc/core5/http/impl/bootstrap/**</exclude>
+                    <exclude>org/apache/hc/core5/http/impl/nio/**</exclude>
+                    <exclude>org/apache/hc/core5/http/nio/support/**</exclude>
+                    <exclude>org/apache/hc/core5/http2/impl/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

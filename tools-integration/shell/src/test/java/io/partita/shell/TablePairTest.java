@@ -64,7 +64,7 @@ class TablePairTest {
 
         sql(
                 target,
-                "DROP INDEX by_n; UPDATE log SET tags = ['x', 'y'] REMOVE none WHERE tags IS NOT MISSING; DELETE FROM log WHERE id = 'b'; INSERT /*+ STORED */ INTO log VALUE [{'id': 'c', 'at': 'x'}]");
+                "DROP INDEX by_n; UPDATE log SET tags = CAST(['x', 'y'] AS LIST) REMOVE none WHERE tags IS NOT MISSING; DELETE FROM log WHERE id = 'b'; INSERT /*+ STORED */ INTO log VALUE [{'id': 'c', 'at': 'x'}]");
         CommandRun diff = CommandRun.of("diff", source, target, "--table", "log");
         assertThat(diff.code()).isEqualTo(ExitCode.FAILED);
         assertThat(diff.output().lines())

@@ -31,8 +31,8 @@ record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
     private static final Pattern DAY_OR_MONTH = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])(-[0-3]\\d)?");
 
     /** What people type for a time, and what does not sort as ISO-8601 does. A cast reads it, or says why it cannot. */
-    private static final Pattern OTHER_SPELLING =
-            Pattern.compile("(?i)\\s*(\\d{4}[-/.]\\d\\d?([-/.]\\d\\d?)?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}|\\d{8}"
+    private static final Pattern OTHER_SPELLING = Pattern.compile(
+            "(?i)\\s*(\\d{4}[-/.]\\d\\d?([-/.]\\d\\d?)?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}|(19|20)\\d\\d[01]\\d[0-3]\\d"
                     + "|(\\d\\d?\\.?[- ])?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[- ](\\d\\d?,? )?\\d{4})"
                     + "([ T]+\\d\\d?:\\d\\d(:[\\d.]+)?Z?( ?[-+][\\d:]+| [a-z/_]+)?)?\\s*");
 

@@ -102,7 +102,10 @@ public record StoredForm(
 
     /** Returns null for an empty list. */
     public @Nullable AttributeValue asSet(AttributeValue list, Arguments arguments) {
-        return document(new StringValue(ValueJson.of(list)), Objects.requireNonNull(shown.stored()), null, arguments);
+        AttributeValue distinct = AttributeValue.of(
+                ((ListValue) list).elements().stream().distinct().toList());
+        return document(
+                new StringValue(ValueJson.of(distinct)), Objects.requireNonNull(shown.stored()), null, arguments);
     }
 
     /** Whether text would change the type of the column without being meant to. */

@@ -218,7 +218,7 @@ final class StrayTypesTest extends DoctoredDatabase {
         exp = COALESCE(exp, CURRENT_TIMESTAMP); TYPEOF(exp);  N N
         exp = TIMESTAMPTZ '2031-01-01 00:00Z';  exp;          1924992000 1924992000
         exp = '2031-01-01T00:00:00Z';           exp;          1924992000 1924992000
-        tags = tags || ARRAY['x', 'y'];         SIZE(tags) || TYPEOF(tags); 2SS 2L
+        tags = tags || ARRAY['x', 'y'];         SIZE(tags) || TYPEOF(tags); 2SS 2SS
         """)
     void anAssignmentKeepsTheTypeOfItsAttribute(String assignment, String shown, String values) throws SQLException {
         Connection connection = connect("//");
