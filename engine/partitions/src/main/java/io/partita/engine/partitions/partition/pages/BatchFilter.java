@@ -66,7 +66,7 @@ final class BatchFilter {
         VectorExpression only = read.length == 1 ? VectorExpression.complete(batch -> batch.vector(read[0])) : null;
         VectorKernel kernel = kernel(condition, only);
         return VectorExpression.of(
-                only == null || kernel == null || kernel instanceof ConstantComparison
+                only == null || kernel == null || kernel instanceof ConstantComparison || kernel instanceof TextParts
                         ? kernel
                         : batch -> only.of(batch).coding() instanceof WordCoding ? null : kernel.of(batch),
                 (batch, row) -> AttributeValue.of(condition.test(columns.item(batch, row, read))),
