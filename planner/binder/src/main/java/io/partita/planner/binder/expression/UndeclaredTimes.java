@@ -67,7 +67,7 @@ record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
             return operands;
         }
         TableSamples samples = binding.catalog().samples();
-        Evidence sample = new Evidence(
+        SampleOfValue sample = new SampleOfValue(
                 table == null ? null : Suppliers.memoize(() -> samples.forms(table)),
                 attribute,
                 stored.sampledTimes(subject),
@@ -96,7 +96,7 @@ record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
      *
      * @param forms null for a member or an expression
      */
-    private record Evidence(
+    private record SampleOfValue(
             @Nullable Supplier<SampledForms> forms,
             @Nullable String attribute,
             Supplier<SampledTimes> times,
