@@ -255,11 +255,12 @@ public final class CommonType {
     public Optional<Scalar> widened(Expression written, Scalar own, Scalar other) {
         ValueForm form = types.forms().of(own);
         ValueForm beside = types.forms().of(other);
-        boolean widens = types.of(own).stored() == AttributeType.N
-                        && types.of(other).stored() == AttributeType.N
-                ? documents.expressions().binding().has(Meaning.TYPED_NUMBERS)
-                        && ((form.isWhole() && !beside.isWhole()) || (beside.isFloating() && !form.equals(beside)))
-                : types.of(own) != types.of(other) && types.of(other).isTimestamp() && isLocal(types.of(own));
+        boolean areNumbers =
+                types.of(own).stored() == AttributeType.N && types.of(other).stored() == AttributeType.N;
+        boolean widens = areNumbers
+                ? (documents.expressions().binding().has(Meaning.TYPED_NUMBERS)
+                        && ((form.isWhole() && !beside.isWhole()) || (beside.isFloating() && !form.equals(beside))))
+                : (types.of(own) != types.of(other) && types.of(other).isTimestamp() && isLocal(types.of(own)));
         return widens
                 ? Optional.of(call(ScalarFunctions.COALESCE, List.of(written, written), List.of(own, other)))
                 : Optional.empty();
