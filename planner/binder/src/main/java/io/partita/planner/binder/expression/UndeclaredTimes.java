@@ -104,14 +104,16 @@ record UndeclaredTimes(ExpressionBinder expressions, StoredOperands stored) {
         /** Whether the text of a time would be compared wrongly as text. */
         boolean asksForTime(AttributeValue.StringValue text, BooleanSupplier isBesideOtherText) {
             AttributeValue form = TimeForm.exampleOf(text);
-            if (form != null) {
-                return forms == null
-                        || (isKey || isBesideOtherText.getAsBoolean()
-                                ? forms.get().sortsWrongly(attribute, form)
-                                        || (times.get().dates() && !isBesideOtherText.getAsBoolean())
-                                : forms.get().mayHoldTimes(attribute)
-                                        || times.get().dates()
-                                        || times.get().numbers());
+            if (form != null && forms == null) {
+                return true;
+            } else if (form != null && isBesideOtherText.getAsBoolean()) {
+                return forms.get().sortsWrongly(attribute, form);
+            } else if (form != null && isKey) {
+                return forms.get().sortsWrongly(attribute, form) || times.get().dates();
+            } else if (form != null) {
+                return forms.get().mayHoldTimes(attribute)
+                        || times.get().dates()
+                        || times.get().numbers();
             } else if (DAY_OR_MONTH.matcher(text.value()).matches()) {
                 return !isKey && times.get().numbers();
             }
