@@ -189,7 +189,8 @@ final class ColumnBinder {
                 ColumnRules.ofPlain(changed).assign(result, arguments);
             }
         } catch (QueryException unfit) {
-            throw new QueryException(unfit.code(), "this cannot be the DEFAULT: " + unfit.getMessage(), position);
+            throw new QueryException(unfit.code(), "this cannot be the DEFAULT: " + unfit.getMessage(), position)
+                    .inPostgresql(unfit.postgresqlState());
         }
     }
 

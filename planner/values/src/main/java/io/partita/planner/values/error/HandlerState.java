@@ -19,10 +19,17 @@ public enum HandlerState {
     /** PostgreSQL's state for a value beyond its own limits, which are higher. */
     private static final String PROGRAM_LIMIT = "54000";
 
-    /** The refusals of values that PostgreSQL has: NaN, infinities, the end of a day, further years and digits, and arrays with bounds. Only their words survive rewording. */
-    private static final Pattern BEYOND_LIMITS = Pattern.compile(
-            "(?i)'(nan|[-+]?inf(inity)?|24:00[:0.]*|\\d{5,}-\\d[^']*|\\d[^']* bc|\\[-?\\d+:[^']*]=[^']*)' is no "
-                    + "|is beyond 0000 to 9999|more than 38 significant digits|Number (over|under)flow");
+    /**
+     * The refusals of values that PostgreSQL has in that type: NaN, infinities, the end of a day, further years and digits, and arrays with bounds. They
+     * arise while a statement runs, and only their words come back from a session.
+     */
+    private static final Pattern BEYOND_LIMITS = Pattern.compile(String.join(
+            "|",
+            "(?i)'(nan|[-+]?inf(inity)?)' is no (NUMBER|DOUBLE)",
+            "'([-+]?infinity|\\d{5,}-\\d[^']*|\\d[^']* bc)' is no (DATE|TIMESTAMP)",
+            "'24:00[:0.]*' is no TIME\\b",
+            "'\\[-?\\d+:[^']*]=[^']*' is no ",
+            "is beyond 0000 to 9999|more than 38 significant digits|Number (over|under)flow"));
 
     private final String sqlState;
 
