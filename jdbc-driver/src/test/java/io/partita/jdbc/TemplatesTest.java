@@ -18,6 +18,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies and saved states of a database in memory. */
 class TemplatesTest {
@@ -87,6 +89,23 @@ class TemplatesTest {
             assertThat(dump.toString()).contains("'until'");
             assertThat(run(connection, "SELECT datname FROM pg_database WHERE datname = 'other'"))
                     .isEqualTo("other");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE members RENAME TO app",
+                "ALTER TABLE members ADD n INT NOT NULL",
+                "ALTER TABLE members ALTER mail TYPE INT USING mail::INT",
+                "ALTER TABLE members ADD CHECK (mail = 'b')"
+            })
+    void aFailedChangeLeavesItsTableFitForACopy(String change) throws SQLException {
+        try (Connection template = DriverManager.getConnection(url)) {
+            assertThatThrownBy(() -> run(template, change)).isInstanceOf(SQLException.class);
+            try (Connection copy = DriverManager.getConnection(ofCopy)) {
+                assertThat(run(copy, "SELECT mail FROM members")).isEqualTo("a");
+            }
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -114,13 +115,7 @@ public final class DatabaseImage {
                 definitions.keySet().stream().collect(Collectors.toMap(name -> name, name -> Set.of())),
                 SnapshotRequest.LONGEST));
         try {
-            if (!definitions.equals(definitions(source, isMember))
-                    || definitions.values().stream()
-                            .anyMatch(table -> table.schema().isChanging())) {
-                throw new StoreException(
-                        ErrorCode.TRANSACTION_CONFLICT,
-                        "A table of the template is being changed; try again when that has ended");
-            }
+            requireAtRest(definitions, definitions(source, isMember));
             reader.accept(new DatabaseImage(
                     definitions.values().stream()
                             .filter(table -> isGuards(table.name()) || !SystemTable.isPassing(table.name()))
@@ -134,6 +129,19 @@ public final class DatabaseImage {
         } finally {
             source.release(snapshot);
         }
+    }
+
+    private static void requireAtRest(Map<String, TableDefinition> before, Map<String, TableDefinition> after) {
+        Stream.concat(before.values().stream(), after.values().stream())
+                .filter(table -> table.schema().isChanging()
+                        || !Objects.equals(before.get(table.name()), after.get(table.name())))
+                .findFirst()
+                .ifPresent(table -> {
+                    throw new StoreException(
+                            ErrorCode.TRANSACTION_CONFLICT,
+                            "The table " + table.name()
+                                    + " of the template is being changed; try again when that has ended. The next write of the table ends a change that was cancelled");
+                });
     }
 
     private static Map<String, TableDefinition> definitions(ItemStore store, Predicate<String> isMember) {

@@ -213,8 +213,7 @@ final class ChangeInPlace {
                             || context.catalog().keepsRules(before));
             ChangeLease lease = new ChangeLease(context, before, isExclusive);
             new ChangeOutcome(settling).run(lease, target.name(), () -> {
-                prepare(lease, steps, capacity, whenHeld, violations);
-                lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
+                prepareAndCommit(lease, steps, capacity, whenHeld, violations);
                 completion.converting(conversion::convert).complete(lease);
             });
         }
@@ -276,11 +275,11 @@ final class ChangeInPlace {
             if (!interim.equals(steps.schema())) {
                 awaitWriters(lease::keep);
             }
+            lease.end(steps.schema(), true);
         } catch (QueryException | StoreException failure) {
             undo(lease, true, failure);
             throw failure;
         }
-        lease.end(steps.schema(), true);
     }
 
     /** Checks the rows, and gives them their guards, links, hidden keys and staged values. */
@@ -467,7 +466,7 @@ final class ChangeInPlace {
                         earlyIndexes.stream().map(IndexDefinition::name).toList());
     }
 
-    private void prepare(
+    private void prepareAndCommit(
             ChangeLease lease,
             Steps steps,
             Map<String, CapacityPlan> capacity,
@@ -488,6 +487,7 @@ final class ChangeInPlace {
                         lease,
                         rows -> rows.forEach(row -> requireFinishable(row, steps)));
             }
+            lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
         } catch (QueryException | StoreException failure) {
             undo(lease, hasWritten, failure);
             throw failure;
