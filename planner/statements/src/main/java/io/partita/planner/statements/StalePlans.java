@@ -34,7 +34,7 @@ final class StalePlans {
                 && (isOutdated(failed.failure()) || failed.failure().code() == QueryErrorCode.INVALID_LABEL);
     }
 
-    /** Whether the store does not know what the catalog knew: somebody else has changed a definition. */
+    /** Whether the store does not know what the catalog knew: another client has changed a definition. */
     static boolean isOutdated(QueryException failure) {
         return failure.getCause() instanceof StoreException refusal
                 && (failure.code() == QueryErrorCode.UNKNOWN_TABLE

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +127,7 @@ public record MirrorState(
         String cure = age == null
                 ? "wait until SHOW MIRRORS says following"
                 : "wait if it is catching up or its source is slow to answer. If no process follows it, start the server with --mirror, or connect with the property mirror";
-        return "The mirror " + table + " " + state + "; " + Objects.requireNonNullElse(problem, cure);
+        return "The mirror " + table + " " + state + "; "
+                + (problem == null ? "" : problem + ". If that is not the cause, ") + cure;
     }
 }

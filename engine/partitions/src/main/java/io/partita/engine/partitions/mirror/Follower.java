@@ -175,7 +175,9 @@ final class Follower implements AutoCloseable {
                     case THROTTLED -> "; give the source more read units, or lower the read rate of the mirror";
                     case RESOURCE_NOT_FOUND ->
                         "; create the table with a stream at " + options.address()
-                                + ", or keep the items of the mirror with DETACH MIRROR FORCE";
+                                + (engine.catalog().catalog().table(name) == null
+                                        ? ""
+                                        : ", or keep the items of the mirror with DETACH MIRROR FORCE");
                     default -> "";
                 };
     }
