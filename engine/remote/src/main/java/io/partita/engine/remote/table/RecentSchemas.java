@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -35,6 +36,9 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 public final class RecentSchemas {
     private static final Duration TRUSTED = Duration.ofSeconds(2);
 
+    /** From this age on, one of several writers renews a reading, so that the others need not wait when it ends. */
+    private static final Duration AGED = Duration.ofMillis(1_800);
+
     /** The drivers of all releases rely on each other for this value. */
     private static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -48,6 +52,7 @@ public final class RecentSchemas {
     /** Held during the renewal for a table, so that its other writers wait for that one. */
     private final Map<String, Lock> renewals = new ConcurrentHashMap<>();
 
+    private final AtomicInteger writers = new AtomicInteger();
     private final Nodes nodes;
     private final SchemaItems items;
     private final Function<String, Long> describe;
@@ -143,6 +148,15 @@ public final class RecentSchemas {
      * @throws StoreException with {@code isSchemaChanged} if nothing was sent; UNKNOWN_OUTCOME if a change may have overtaken it
      */
     public <T> T send(List<WriteRequest> writes, Supplier<T> request) {
+        writers.incrementAndGet();
+        try {
+            return sendChecked(writes, request);
+        } finally {
+            writers.decrementAndGet();
+        }
+    }
+
+    private <T> T sendChecked(List<WriteRequest> writes, Supplier<T> request) {
         List<Map.Entry<String, Long>> versions = writes.stream()
                 .filter(this::checks)
                 .map(write -> Map.entry(write.table(), write.options().schemaVersion()))
@@ -172,7 +186,9 @@ public final class RecentSchemas {
         for (int count = 1; ; count++) {
             Reading last = readings.get(table);
             if (last != null && last.version() == version && isWithin(TRUSTED, last.asked())) {
-                return last;
+                if (count > 1 || writers.get() < 2 || isWithin(AGED, last.asked()) || !renewUnlessBusy(last)) {
+                    return last;
+                }
             } else if (last == null || renewedVersion(last) != version) {
                 throw StoreException.schemaChanged(table);
             } else if (count == MOST_READINGS) {
@@ -181,10 +197,30 @@ public final class RecentSchemas {
         }
     }
 
+    /** Returns false if another writer is at it. */
+    private boolean renewUnlessBusy(Reading last) {
+        Lock renewal = renewalOf(last);
+        if (!renewal.tryLock()) {
+            return false;
+        }
+        try {
+            if (renewedVersion(last) != last.version()) {
+                throw StoreException.schemaChanged(last.table().tableName());
+            }
+            return true;
+        } finally {
+            renewal.unlock();
+        }
+    }
+
+    private Lock renewalOf(Reading reading) {
+        return renewals.computeIfAbsent(reading.table().tableName(), name -> new ReentrantLock());
+    }
+
     /** The version in a reading that is newer than this one. */
     private long renewedVersion(Reading last) {
         String table = last.table().tableName();
-        Lock renewal = renewals.computeIfAbsent(table, name -> new ReentrantLock());
+        Lock renewal = renewalOf(last);
         try {
             while (!renewal.tryLock(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
                 CallLimit.current().check();
