@@ -81,6 +81,9 @@ public final class SqlCatalog {
     private final Map<String, View> temporary;
     private final TemporaryNames temporaryNames;
 
+    /** Null unless this is the catalog of one compilation. The methods that do not put their question to it reach the state only through accessors that stop it. */
+    private final @Nullable CatalogWitness witness;
+
     /**
      * The catalog of a store.
      *
@@ -99,15 +102,43 @@ public final class SqlCatalog {
         this.unadopted = new ConcurrentHashMap<>();
         this.temporary = Map.of();
         this.temporaryNames = TemporaryNames.NONE;
+        this.witness = null;
     }
 
     private SqlCatalog(SqlCatalog shared, Map<String, View> temporary, TemporaryNames temporaryNames) {
+        this(shared, temporary, temporaryNames, null);
+        shared.stopWitness();
+    }
+
+    private SqlCatalog(
+            SqlCatalog shared,
+            Map<String, View> temporary,
+            TemporaryNames temporaryNames,
+            @Nullable CatalogWitness witness) {
+        this.witness = witness;
         this.temporaryNames = temporaryNames;
         this.upkeep = shared.upkeep;
         this.store = shared.store;
         this.cache = shared.cache;
         this.unadopted = shared.unadopted;
         this.temporary = temporary;
+    }
+
+    SqlCatalog watchedBy(CatalogWitness ofCompilation) {
+        return new SqlCatalog(this, temporary, temporaryNames, ofCompilation);
+    }
+
+    private void stopWitness() {
+        if (witness != null) {
+            witness.stop();
+        }
+    }
+
+    /** The name of this database, for telling it from other names in a text. */
+    public String nameInTexts() {
+        return upkeep.databases() == null
+                ? Databases.DEFAULT
+                : upkeep.databases().current();
     }
 
     /** The same catalog as a connection sees it. Its temporary views and tables hide stored ones. */
@@ -212,11 +243,14 @@ public final class SqlCatalog {
      * @throws io.partita.planner.values.error.QueryException UNKNOWN_TABLE, naming those that come close, or AMBIGUOUS_NAME
      */
     public Named named(Identifier name) {
+        if (witness != null) {
+            return witness.ask(other -> other.named(name));
+        }
         Optional<View> own = temporaryView(name);
         if (own.isPresent()) {
             return own.get();
         }
-        cache.catchUp();
+        cache().catchUp();
         String hiding = temporaryTable(name);
         if (hiding != null && !hasTable(hiding)) {
             throw new QueryException(
@@ -224,25 +258,25 @@ public final class SqlCatalog {
                     "there is no temporary table \"" + name.text() + '"',
                     name.position());
         }
-        SqlTable table = hiding != null ? table(hiding) : cache.known(StoredNames.of(name.text()));
+        SqlTable table = hiding != null ? table(hiding) : cache().known(StoredNames.of(name.text()));
         if (table != null) {
             return table;
         }
-        View view = cache.views().known(name.text());
+        View view = cache().views().known(name.text());
         if (view != null) {
             return view;
         }
         try {
             return lookUp(name);
         } catch (QueryException failure) {
-            return cache.lastKnown(name, failure);
+            return cache().lastKnown(name, failure);
         }
     }
 
     private Named lookUp(Identifier name) {
         SqlTable table;
         try {
-            table = cache.describe(StoredNames.of(name.text()));
+            table = cache().describe(StoredNames.of(name.text()));
         } catch (QueryException failure) {
             return inOtherCase(name, failure);
         }
@@ -305,8 +339,8 @@ public final class SqlCatalog {
     /** The table of exactly this name as the store describes it now, or else the view; null if there is neither. */
     public @Nullable Named exactly(String name) {
         String stored = StoredNames.of(name);
-        SqlTable table = cache.describeOrRecover(stored);
-        if (table == null && cache.known(stored) != null) {
+        SqlTable table = cache().describeOrRecover(stored);
+        if (table == null && cache().known(stored) != null) {
             invalidate(stored);
         }
         return table == null ? views().get(name) : table;
@@ -314,7 +348,7 @@ public final class SqlCatalog {
 
     /** A table as statements see it, which need not exist. */
     public SqlTable of(TableDescription description) {
-        return cache.of(description);
+        return cache().of(description);
     }
 
     /**
@@ -330,7 +364,7 @@ public final class SqlCatalog {
                 return now;
             }
             try {
-                upkeep.settle(table.name(), intent, options);
+                upkeep().settle(table.name(), intent, options);
             } catch (QueryException failure) {
                 if (!now.lacksOnlyAdoption() || !failure.isDenial()) {
                     throw failure;
@@ -345,7 +379,7 @@ public final class SqlCatalog {
 
     /** Waits for the change that hides the rows of a table. The table may be gone afterwards. */
     public void settle(String table, SessionOptions options) {
-        upkeep.settle(table, TableIntent.READ, options);
+        upkeep().settle(table, TableIntent.READ, options);
         invalidate(table);
     }
 
@@ -356,7 +390,7 @@ public final class SqlCatalog {
             return false;
         }
         try {
-            store.updateTable(new TableUpdate.Alter(
+            store().updateTable(new TableUpdate.Alter(
                     table.name(),
                     table.name(),
                     table.rules().withGuards(null).in(table.definition().schema()),
@@ -373,51 +407,57 @@ public final class SqlCatalog {
 
     /** The columns of a view, which is bound for that. */
     public List<Column> columns(View view) {
-        return upkeep.columns(view, this);
+        return upkeep().columns(view, this);
     }
 
     /** The columns that identify a row of an entity view; none for any other view. */
     public List<String> primaryKey(View view) {
-        return upkeep.primaryKey(view, this);
+        return upkeep().primaryKey(view, this);
     }
 
     public CatalogWatch watch() {
-        return cache.watch();
+        return cache().watch();
     }
 
     /** The tables, views, types and sequences that a view uses, also through other views. */
     public Set<SchemaObject> usesOf(View view) {
-        return upkeep.uses(view, this);
+        return upkeep().uses(view, this);
     }
 
     /** The sequence that a column owns, or null. */
     @Nullable
     String sequenceOf(SqlTable table, String column) {
-        return upkeep.sequenceOf(table, column);
+        return upkeep().sequenceOf(table, column);
     }
 
     /** The leases of other clients on tables. They outlive a statement, which may not wait for a whole lease. */
     public Leases<String> leases() {
-        return upkeep.leases();
+        return upkeep().leases();
     }
 
     public UUID randomUuid() {
-        return upkeep.randomUuid();
+        return upkeep().randomUuid();
     }
 
     /** Whether there is a table of exactly this name. */
     public boolean hasTable(String name) {
-        return cache.find(name) != null;
+        return witness == null ? cache.find(name) != null : witness.ask(other -> other.hasTable(name));
     }
 
     ItemStore store() {
+        stopWitness();
         return store;
+    }
+
+    private TableUpkeep upkeep() {
+        stopWitness();
+        return upkeep;
     }
 
     /** Asks the registry of sessions, and warns of what its answer lacks. */
     public List<StoredMap> activity(ActivityRequest request, Execution execution) {
         try {
-            ActivityReport report = execution.session().ask(store, request);
+            ActivityReport report = execution.session().ask(store(), request);
             report.gaps().forEach(gap -> execution.warn(new Execution.Warning(Execution.Warning.UNSEEN_SESSIONS, gap)));
             return report.rows();
         } catch (StoreException failure) {
@@ -433,26 +473,27 @@ public final class SqlCatalog {
 
     /** The database of this catalog, and the others beside it. */
     public Databases databases() {
-        return Objects.requireNonNullElseGet(upkeep.databases(), () -> new Databases(store, Databases.DEFAULT));
+        return Objects.requireNonNullElseGet(upkeep().databases(), () -> new Databases(store(), Databases.DEFAULT));
     }
 
     CatalogCache cache() {
+        stopWitness();
         return cache;
     }
 
     /** The enums and domains. */
     public UserTypes types() {
-        return cache.types();
+        return cache().types();
     }
 
     /** Asks for the known types and their tables again, and returns whether plans have become stale. */
     public boolean refreshTypes() {
-        return cache.refreshTypes();
+        return cache().refreshTypes();
     }
 
     /** The sequences; not cached. */
     public Sequences sequences() {
-        return new Sequences(store, temporaryNames::shows);
+        return new Sequences(store(), temporaryNames::shows);
     }
 
     /** The stored name of the sequence that a name without a schema means. That of a temporary table hides a permanent one. */
@@ -473,7 +514,7 @@ public final class SqlCatalog {
 
     /** The table as the store describes it now, for a statement that changes its schema. */
     public SqlTable fresh(SqlTable table) {
-        SqlTable now = cache.describe(table.name());
+        SqlTable now = cache().describe(table.name());
         if (now == null) {
             invalidate(table.name());
         }
@@ -482,7 +523,7 @@ public final class SqlCatalog {
 
     /** When the items of a table expire. It is believed for as long as a description. */
     public TimeToLive timeToLive(String table) {
-        return cache.timeToLive(table);
+        return cache().timeToLive(table);
     }
 
     /** The ordered indexes that this user may not scan, although she may scan their table. */
@@ -491,8 +532,7 @@ public final class SqlCatalog {
                 .filter(index -> index.key().ordered())
                 .map(IndexDefinition::name)
                 .toList();
-        Set<String> denied =
-                ordered.isEmpty() ? Set.of() : cache.rights(table.name()).denied();
+        Set<String> denied = ordered.isEmpty() ? Set.of() : rights(table.name()).denied();
         return ordered.stream()
                 .filter(index -> denied.contains(CallerRights.scanOf(index)))
                 .collect(Collectors.toSet());
@@ -500,7 +540,7 @@ public final class SqlCatalog {
 
     /** Returns false if the policies are sure to refuse an action on a table. */
     public boolean may(String action, SqlTable table) {
-        return !cache.rights(table.name()).denied().contains(action);
+        return !rights(table.name()).denied().contains(action);
     }
 
     /** Whether a table has point-in-time recovery; not cached. */
@@ -510,13 +550,13 @@ public final class SqlCatalog {
 
     /** What the store is sure to refuse the caller on a table. */
     public CallerRights rights(String table) {
-        return cache.rights(table);
+        return witness == null ? cache.rights(table) : witness.ask(other -> other.rights(table));
     }
 
     /** For how many days a table keeps its history; not cached. It is 0 without one, as for a table that only a draft has. */
     public int historyDays(String table) {
         try {
-            RecoveryWindow window = store.backups().window(table);
+            RecoveryWindow window = store().backups().window(table);
             return window == null ? 0 : window.days();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.NOT_SUPPORTED || failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
@@ -535,8 +575,12 @@ public final class SqlCatalog {
     public List<String> attachments(String table) {
         try {
             // Only the description from an embedded engine has the policies.
-            return store.describeKeys(table).definition().settings().policies().isEmpty()
-                    ? store.attachments(table)
+            return store().describeKeys(table)
+                            .definition()
+                            .settings()
+                            .policies()
+                            .isEmpty()
+                    ? store().attachments(table)
                     : List.of("a resource policy");
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
@@ -598,7 +642,7 @@ public final class SqlCatalog {
     /** Whether this user sees only the views whose tables she may read. */
     public boolean mayHideViews() {
         try {
-            Map<String, View> unused = ViewTable.read(store);
+            Map<String, View> unused = ViewTable.read(store());
             return false;
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.ACCESS_DENIED) {
@@ -614,7 +658,7 @@ public final class SqlCatalog {
 
     private Map<String, View> readViews() {
         try {
-            return cache.views().read();
+            return cache().views().read();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
                 return Map.of();
@@ -629,7 +673,10 @@ public final class SqlCatalog {
      * @throws io.partita.planner.values.error.QueryException UNKNOWN_TABLE
      */
     public SqlTable table(String name) {
-        SqlTable table = cache.find(name);
+        if (witness != null) {
+            return witness.ask(other -> other.table(name));
+        }
+        SqlTable table = cache().find(name);
         if (table == null) {
             throw QueryException.unknownTable(name);
         }
@@ -659,8 +706,12 @@ public final class SqlCatalog {
      * Reads up to 100 items of the table and of each of its indexes unless it did so lately.
      */
     public SqlTable withCollectionSizes(SqlTable table) {
-        return new SqlTable(
-                table.description(), table.columns(), cache.collections().of(table.description()), table.kept());
+        String name = table.name();
+        return table.with(
+                witness == null
+                        ? cache.collections().of(table.description())
+                        : witness.ask(other ->
+                                other.withCollectionSizes(other.table(name)).collections()));
     }
 
     /**
@@ -669,14 +720,14 @@ public final class SqlCatalog {
      * @return empty if there is no such table
      */
     public Optional<TableDescription> keysOf(String name) {
-        SqlTable known = cache.known(name);
+        SqlTable known = cache().known(name);
         return known == null ? freshKeysOf(name) : Optional.of(known.description());
     }
 
     /** The same as the store describes them now. Plans are not affected. */
     public Optional<TableDescription> freshKeysOf(String name) {
         try {
-            return Optional.of(store.describeKeys(name));
+            return Optional.of(store().describeKeys(name));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return Optional.empty();
@@ -692,7 +743,7 @@ public final class SqlCatalog {
     }
 
     public StatisticsCache statistics() {
-        return cache.statistics();
+        return cache().statistics();
     }
 
     /** Whether a strong read of a global index may miss the latest writes. */
@@ -702,13 +753,13 @@ public final class SqlCatalog {
 
     /** A table of a plan as it was described last. Asks nobody. */
     public SqlTable latest(SqlTable planned) {
-        return Objects.requireNonNullElse(cache.known(planned.name()), planned);
+        return Objects.requireNonNullElse(cache().known(planned.name()), planned);
     }
 
     /** The names of all tables without their companions, in order; not cached. */
     public List<String> tableNames() {
         try {
-            List<String> stored = store.listTables();
+            List<String> stored = store().listTables();
             return stored.stream()
                     .filter(name -> !Databases.hides(name) && temporaryNames.shows(name))
                     .map(name -> name.startsWith(SystemTable.NEXT) ? listedName(name, stored) : name)
@@ -724,7 +775,7 @@ public final class SqlCatalog {
     /** The stored names of the temporary tables of other connections, as far as the store shows them to this user. */
     public List<String> temporaryTablesOfOthers() {
         try {
-            return store.listTables().stream()
+            return store().listTables().stream()
                     .filter(name ->
                             !Databases.hides(name) && !SystemTable.isCompanion(name) && !temporaryNames.shows(name))
                     .toList();
@@ -737,7 +788,7 @@ public final class SqlCatalog {
     private String listedName(String successor, List<String> stored) {
         String name = successor.substring(SystemTable.NEXT.length());
         try {
-            return stored.contains(name) || !store.capabilities().hasGate() || cache.find(name) != null
+            return stored.contains(name) || !store.capabilities().hasGate() || cache().find(name) != null
                     ? name
                     : successor;
         } catch (QueryException deniedOrUnfinished) {
@@ -751,7 +802,7 @@ public final class SqlCatalog {
      * old descriptions now and then.
      */
     public long version() {
-        return cache.version();
+        return cache().version();
     }
 
     /**
@@ -759,27 +810,27 @@ public final class SqlCatalog {
      * which plans were made, it is looked after again.
      */
     public void wrote(String table, long items) {
-        cache.wrote(table, items);
+        cache().wrote(table, items);
     }
 
     /** Takes note of items that a transaction writes. Its commit then calls {@link #wrote}. */
     public void writes(String table, long items) {
-        cache.writes(table, items);
+        cache().writes(table, items);
     }
 
     /** Forgets what is known of a table, because it was changed. */
     public void invalidate(String table) {
-        cache.invalidate(table);
+        cache().invalidate(table);
     }
 
     /** Forgets what may have changed without a notice from the engine. Plans stay unless one may have columns from a sample. */
     public void forgetUnwatched() {
-        cache.forgetUnwatched();
+        cache().forgetUnwatched();
     }
 
     /** Forgets everything. */
     public void invalidateAll() {
-        cache.invalidateAll();
+        cache().invalidateAll();
     }
 
     /** Whether the store is Partita's engine, in this process or behind an endpoint. */
@@ -791,7 +842,7 @@ public final class SqlCatalog {
     public TableDefinition withCapacity(TableDefinition table) {
         try {
             return table.withSettings(table.settings()
-                    .withCapacity(store.capacity().describe(table.name()).settings()));
+                    .withCapacity(store().capacity().describe(table.name()).settings()));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.NOT_SUPPORTED || failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return table;
@@ -816,7 +867,7 @@ public final class SqlCatalog {
             return isOnEngine();
         }
         try {
-            store.get(new GetRequest(
+            store().get(new GetRequest(
                     TableSchema.SYSTEM_TABLE,
                     new PrimaryKey(AttributeValue.of("-"), AttributeValue.of("-")),
                     Projection.ALL,
@@ -830,14 +881,14 @@ public final class SqlCatalog {
 
     /** As {@link #version}, but it spares the look at the clock where the engine reports every change. */
     long versionAfterRead() {
-        return cache.versionAfterRead();
+        return cache().versionAfterRead();
     }
 
     /** No writer waits for a change that admits it, and so none would notice that its owner has died. Each new plan of a write looks instead. */
     public void endAbandonedChange(SqlTable table, SessionOptions options) {
         if (table.rules().change() != null && !table.isUnsettled(TableIntent.WRITE)) {
             try {
-                upkeep.settle(table.name(), TableIntent.WRITE, options);
+                upkeep().settle(table.name(), TableIntent.WRITE, options);
             } catch (QueryException failure) {
                 if (!failure.isDenial()) {
                     throw failure;
@@ -848,6 +899,6 @@ public final class SqlCatalog {
 
     /** The table as it was described with a version of its schema, or null if that was too long ago. */
     public @Nullable SqlTable ofSchemaVersion(long version) {
-        return cache.ofSchemaVersion(version);
+        return cache().ofSchemaVersion(version);
     }
 }

@@ -40,6 +40,20 @@ public final class UsedDefinitions {
         this.catalog = catalog;
     }
 
+    /** All that a plan without views and types uses. */
+    public record OfTables(List<SqlTable> tables, Set<String> keys) {}
+
+    public static UsedDefinitions of(SqlCatalog catalog, OfTables given) {
+        UsedDefinitions used = new UsedDefinitions(catalog);
+        given.tables().forEach(used::add);
+        used.keys.addAll(given.keys());
+        return used;
+    }
+
+    public OfTables ofTables() {
+        return new OfTables(List.copyOf(tables.values()), Set.copyOf(keys));
+    }
+
     public void add(SqlTable table) {
         tables.put(table.name(), table);
         hasDocumentTable |= !table.isSqlTable();

@@ -270,7 +270,7 @@ public final class QueryEngine implements AutoCloseable {
         return own;
     }
 
-    StatementCompiler compiler() {
+    public StatementCompiler compiler() {
         return compiler;
     }
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -69,6 +70,7 @@ public final class TableSamples {
     private final Executor background;
     private final Runnable onChange;
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+    private final LongAdder uses = new LongAdder();
 
     /** How much of a table a sample has read. */
     private enum Extent {
@@ -284,7 +286,7 @@ public final class TableSamples {
 
     /** Renews a sample whose values a plan follows, if this process has written to its table, or if it is old. */
     public void renewAnswers(SqlTable table) {
-        Slot slot = slots.get(table.name());
+        Slot slot = used().get(table.name());
         Sample known = slot == null ? null : slot.sample;
         if (known != null
                 && !slot.answers.isEmpty()
@@ -306,14 +308,14 @@ public final class TableSamples {
 
     /** Whether the user may not scan a table, so that only the items of a statement can show a typo. */
     public boolean isDenied(String table) {
-        Slot slot = slots.get(table);
+        Slot slot = used().get(table);
         Sample known = slot == null ? null : slot.sample;
         return known != null && known.extent() == Extent.DENIED;
     }
 
     /** Adds a name without a type to the sample of such a table, so that the next statement need not check it again. */
     public void learn(String table, String attribute) {
-        Slot slot = slots.get(table);
+        Slot slot = used().get(table);
         Sample known = slot == null ? null : slot.sample;
         if (known != null) {
             keep(
@@ -331,7 +333,7 @@ public final class TableSamples {
 
     /** Whether the present sample has an undeclared attribute with a value that is neither NULL nor of this type. */
     public boolean showsOtherType(String table, String attribute, AttributeType type) {
-        Slot slot = slots.get(table);
+        Slot slot = used().get(table);
         Sample known = slot == null ? null : slot.sample;
         return known != null
                 && EnumSet.complementOf(EnumSet.of(type, AttributeType.NULL)).stream()
@@ -562,8 +564,18 @@ public final class TableSamples {
     }
 
     /** A sample that the budget of one session has cut short does not serve a session with a larger one. */
+    private Map<String, Slot> used() {
+        uses.increment();
+        return slots;
+    }
+
+    /** Rises with each question that a sample answers. */
+    public long uses() {
+        return uses.sum();
+    }
+
     private Slot slot(SqlTable table) {
-        Slot slot = slots.computeIfAbsent(table.name(), name -> new Slot());
+        Slot slot = used().computeIfAbsent(table.name(), name -> new Slot());
         if (slot.cutAt < Double.POSITIVE_INFINITY
                 && slot.cutAt < Meter.current().readBudget()) {
             slots.remove(table.name(), slot);

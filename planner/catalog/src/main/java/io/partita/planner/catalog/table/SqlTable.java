@@ -126,6 +126,10 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return '"' + StoredNames.shown(name()) + "\" is a " + kind + "; " + cure + " " + kind.toUpperCase(Locale.ROOT);
     }
 
+    public SqlTable with(CollectionSizes sizes) {
+        return new SqlTable(description, columns, sizes, kept);
+    }
+
     /** This table as a statement writes it through a view that makes its keys. */
     public SqlTable through(Entity view) {
         return new SqlTable(description, columns, collections, kept.through(view));

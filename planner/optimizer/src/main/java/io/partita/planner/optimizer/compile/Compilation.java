@@ -63,7 +63,7 @@ final class Compilation {
         String given = isPartOfWrite
                 ? marked.substring(0, marked.length() - StatementCompiler.PART_OF_WRITE.length())
                 : marked;
-        Qualifiers qualifiers = qualifiers(given, shared.databases().current(), options);
+        Qualifiers qualifiers = qualifiers(given, shared.nameInTexts(), options);
         this.text = options.has(Meaning.EXACT_NAMES) && given.length() <= StatementParser.MAX_LENGTH
                 ? LongNames.cut(qualifiers.text(), shared.with(options))
                 : qualifiers.text();
@@ -227,11 +227,13 @@ final class Compilation {
                 binding.definitions(),
                 parameters.timeTests(),
                 estimator.dependsOnBasis() && options.dialect().isSql()
-                        ? new PlanVariants(
+                        ? new PlanVariants(new PlanVariants.Origin(
                                 catalog,
-                                estimator,
+                                estimator.weighedTables(),
+                                estimator.hasBranches(),
+                                estimator.hasJoin(),
                                 plan,
-                                new Recompilation(declared, catalog, options, times, taken, slots))
+                                new Recompilation(declared, catalog, options, times, taken, slots)))
                         : null);
     }
 

@@ -39,7 +39,7 @@ final class PlanCache {
     /** The hashes of texts that were found by their shape lately. A race only makes one more search by shape. */
     private final int[] recentTexts = new int[256];
 
-    private static <V> Cache<TextKey, V> bounded() {
+    static <V> Cache<TextKey, V> bounded() {
         return Caffeine.newBuilder()
                 .maximumWeight(MOST_CHARACTERS)
                 .weigher((TextKey key, V value) -> key.characters() + ENTRY_CHARACTERS)
@@ -47,7 +47,7 @@ final class PlanCache {
                 .build();
     }
 
-    private record TextKey(
+    record TextKey(
             String text,
             Dialect dialect,
 

@@ -46,12 +46,8 @@ public final class PlanVariants {
 
     private static final double SLACK_SAMPLED = 3;
 
+    private final Origin origin;
     private final SqlCatalog catalog;
-    private final List<SqlTable> tables;
-    private final boolean hasBranches;
-    private final boolean hasJoin;
-    private final Plan general;
-    private final Replanning replanning;
 
     /** The cache of plans weighs only the general one. */
     private final Map<Latitude, SoftReference<Generation>> generations = new ConcurrentHashMap<>();
@@ -85,13 +81,22 @@ public final class PlanVariants {
     private record Generation(
             Map<String, SampledRows> samples, List<SampleQuestion> questions, List<PlanVariant> plans) {}
 
-    PlanVariants(SqlCatalog catalog, Estimator estimator, Plan general, Replanning replanning) {
-        this.catalog = catalog;
-        this.tables = estimator.weighedTables();
-        this.hasBranches = estimator.hasBranches();
-        this.hasJoin = estimator.hasJoin();
-        this.general = general;
-        this.replanning = replanning;
+    /** What the first compilation has found. */
+    record Origin(
+            SqlCatalog catalog,
+            List<SqlTable> tables,
+            boolean hasBranches,
+            boolean hasJoin,
+            Plan general,
+            Replanning replanning) {}
+
+    PlanVariants(Origin origin) {
+        this.origin = origin;
+        this.catalog = origin.catalog();
+    }
+
+    Origin origin() {
+        return origin;
     }
 
     /**
@@ -105,8 +110,8 @@ public final class PlanVariants {
         }
         Latitude latitude = isStrong && catalog.hasLaggingIndexes() ? Latitude.CURRENT_ROWS : Latitude.FREE;
         Map<String, SampledRows> samples = samples();
-        return samples.isEmpty() && latitude == Latitude.FREE && !hasBranches
-                ? general
+        return samples.isEmpty() && latitude == Latitude.FREE && !origin.hasBranches()
+                ? origin.general()
                 : choose(
                         text,
                         new Estimator.Basis(
@@ -129,7 +134,7 @@ public final class PlanVariants {
     /** Comes before estimates are shown. Returns whether the user has lost the right to a sample, which later plans then do without. */
     public boolean dropForbiddenSamples() {
         boolean isDropped = false;
-        for (SqlTable table : tables) {
+        for (SqlTable table : origin.tables()) {
             isDropped |= catalog.statistics().dropIfForbidden(table.name());
         }
         return isDropped;
@@ -138,7 +143,7 @@ public final class PlanVariants {
     private Map<String, SampledRows> samples() {
         StatisticsCache statistics = catalog.statistics();
         boolean mayBeLarge = false;
-        for (SqlTable table : tables) {
+        for (SqlTable table : origin.tables()) {
             mayBeLarge = mayBeLarge || statistics.isLarge(catalog.latest(table).description());
         }
         if (!mayBeLarge) {
@@ -146,9 +151,9 @@ public final class PlanVariants {
         }
         Map<String, SampledRows> samples = new HashMap<>();
         long mostRows = 0;
-        for (SqlTable table : tables) {
+        for (SqlTable table : origin.tables()) {
             SampledRows sample = statistics.of(table.name());
-            if (sample == null && hasJoin && !catalog.capabilities().hasEngine()) {
+            if (sample == null && origin.hasJoin() && !catalog.capabilities().hasEngine()) {
                 // A wrong guess lets a join look up thousands of keys. The items that were read for their names cost
                 // nothing more.
                 sample = statistics.ofItems(
@@ -186,7 +191,8 @@ public final class PlanVariants {
     /** If two threads add a plan at once, one of the two is planned again later. */
     private Plan add(Generation generation, String text, Estimator.Basis basis) {
         Replanned planned = Objects.requireNonNullElseGet(
-                replanning.plan(text, basis), () -> new Replanned(general, values -> true, List.of()));
+                origin.replanning().plan(text, basis),
+                () -> new Replanned(origin.general(), values -> true, List.of()));
         boolean isFull = generation.plans().size() >= MOST_PLANS
                 && generation.questions().size() > MOST_QUESTIONS;
         List<SampleQuestion> questions = Stream.concat(

@@ -12,6 +12,7 @@ import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.type.SqlType;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,15 @@ public final class StatementCompiler {
 
     private final SqlCatalog catalog;
     private final PlanCache cache = new PlanCache();
+    private final SharedPlans shared;
 
     public StatementCompiler(SqlCatalog catalog) {
         this.catalog = catalog;
+        this.shared = new SharedPlans(catalog);
+    }
+
+    public SharedPlans shared() {
+        return shared;
     }
 
     /**
@@ -49,7 +56,12 @@ public final class StatementCompiler {
                 return sibling;
             }
         }
-        return compile(text, shape, options, version);
+        CompiledStatement ofOther = shared.find(text, options);
+        if (ofOther == null) {
+            return shared.compile(text, options, watched -> compile(text, shape, watched, options, version));
+        }
+        cache.put(text, options, version, ofOther);
+        return ofOther;
     }
 
     /**
@@ -106,15 +118,21 @@ public final class StatementCompiler {
         long version = catalog.version();
         CompiledStatement compiled = cache.find(key, options, version);
         if (compiled == null) {
-            compiled = new Compilation(text, declared, catalog, options).compile(Literals.FIXED, times, taken);
+            compiled = Objects.requireNonNullElseGet(
+                    shared.find(key, options),
+                    () -> shared.compile(
+                            key,
+                            options,
+                            watched -> new Compilation(text, declared, watched, options)
+                                    .compile(Literals.FIXED, times, taken)));
             cache.put(key, options, version, compiled);
         }
         return compiled;
     }
 
     private CompiledStatement compile(
-            String text, @Nullable StatementShape shape, SessionOptions options, long version) {
-        Compilation compilation = new Compilation(text, List.of(), catalog, options);
+            String text, @Nullable StatementShape shape, SqlCatalog watched, SessionOptions options, long version) {
+        Compilation compilation = new Compilation(text, List.of(), watched, options);
         if (shape != null && compilation.sharesPlans()) {
             LiftedLiterals literals = new LiftedLiterals(shape);
             CompiledStatement lifted = compilation.compile(literals);
