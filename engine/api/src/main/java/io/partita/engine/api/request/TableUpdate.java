@@ -3,16 +3,20 @@ package io.partita.engine.api.request;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.VectorIndex;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 public sealed interface TableUpdate {
 
     String table();
+
+    /** The schema records that it replaces. */
+    default List<Alter> alters() {
+        return this instanceof Alter alter ? List.of(alter) : List.of();
+    }
 
     /** The name of the table after the change. */
     default String nameAfter() {
@@ -108,6 +117,37 @@ public sealed interface TableUpdate {
 
         public Alter {
             otherTags = otherTags == null ? null : Map.copyOf(otherTags);
+        }
+    }
+
+    /**
+     * Changes a table that has no items, all at once or not at all. It fails with CONDITIONAL_CHECK_FAILED if the table has an item, or a prepared write of
+     * one. Only a single engine in this process takes it, and only for tables with the default settings. Otherwise it fails with NOT_SUPPORTED.
+     *
+     * @param alter keeps the name of the table
+     * @param guards a table to create, or null
+     * @param parents the same for other tables, which may have items
+     * @param indexes to add
+     */
+    record WhileEmpty(Alter alter, @Nullable TableDefinition guards, List<Alter> parents, List<IndexDefinition> indexes)
+            implements TableUpdate {
+        public WhileEmpty {
+            parents = List.copyOf(parents);
+            indexes = List.copyOf(indexes);
+        }
+
+        @Override
+        public String table() {
+            return alter.table();
+        }
+
+        @Override
+        public List<Alter> alters() {
+            return Stream.concat(Stream.of(alter), parents.stream()).toList();
+        }
+
+        public static StoreException unsupported() {
+            return new StoreException(ErrorCode.NOT_SUPPORTED, "This store changes one table at a time");
         }
     }
 

@@ -151,13 +151,13 @@ public record TablePrefix(String text) {
         } else if (update instanceof TableUpdate.Redefine redefine) {
             return new TableUpdate.Redefine(table, stored(redefine.name()), redefine.columns(), redefine.tags());
         } else if (update instanceof TableUpdate.Alter alter) {
-            return new TableUpdate.Alter(
-                    table,
-                    stored(alter.name()),
-                    stored(alter.schema()),
-                    alter.otherTags(),
-                    alter.version(),
-                    alter.conversion());
+            return stored(alter);
+        } else if (update instanceof TableUpdate.WhileEmpty empty) {
+            return new TableUpdate.WhileEmpty(
+                    stored(empty.alter()),
+                    empty.guards() == null ? null : stored(empty.guards()),
+                    empty.parents().stream().map(this::stored).toList(),
+                    empty.indexes());
         } else if (update instanceof TableUpdate.DetachMirror detach) {
             return new TableUpdate.DetachMirror(table, detach.isForced());
         } else if (update instanceof TableUpdate.AddReplica add) {
@@ -166,6 +166,16 @@ public record TablePrefix(String text) {
             return new TableUpdate.DropReplica(table, drop.region());
         }
         return switched(table, update);
+    }
+
+    private TableUpdate.Alter stored(TableUpdate.Alter alter) {
+        return new TableUpdate.Alter(
+                stored(alter.table()),
+                stored(alter.name()),
+                stored(alter.schema()),
+                alter.otherTags(),
+                alter.version(),
+                alter.conversion());
     }
 
     private static TableUpdate switched(String table, TableUpdate update) {

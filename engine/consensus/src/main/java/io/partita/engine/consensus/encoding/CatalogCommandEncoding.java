@@ -218,6 +218,8 @@ final class CatalogCommandEncoding {
             return SPLIT_PARTITION;
         } else if (command instanceof AdvanceMove) {
             return ADVANCE_MOVE;
+        } else if (command instanceof CatalogCommand.WhileEmpty) {
+            throw new IllegalArgumentException("only a replica that is alone takes " + command);
         }
         throw new IllegalStateException("a change of the catalog without an encoding: " + command);
     }

@@ -9,6 +9,8 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A change of the catalog. A single engine ends all drafts when it opens, so it syncs no change of a fork. */
 public sealed interface CatalogCommand extends Command {
@@ -54,6 +56,15 @@ public sealed interface CatalogCommand extends Command {
             return ForkName.isFork(table());
         }
     }
+
+    /**
+     * Makes several changes if a table has neither items nor prepared writes, and otherwise none. Its new indexes can be used at once. Only a replica that is
+     * alone takes it, so no log has it.
+     *
+     * @param creation null for none
+     */
+    record WhileEmpty(String table, @Nullable CreateTable creation, List<AlterTable> alters, List<CreateIndex> indexes)
+            implements CatalogCommand {}
 
     /** Drops a table with its indexes and items. */
     record DropTable(String table) implements CatalogCommand {}

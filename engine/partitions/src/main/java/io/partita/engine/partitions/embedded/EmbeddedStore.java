@@ -411,7 +411,7 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     @Override
-    public boolean indexesAnswerForGuards() {
+    public boolean isAlone() {
         return replica.isAlone();
     }
 

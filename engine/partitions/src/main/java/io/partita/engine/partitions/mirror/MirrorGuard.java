@@ -202,9 +202,8 @@ abstract class MirrorGuard extends ForwardingStore {
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
-        if (changesRows(update)) {
-            gate.checkWritable(update.table());
-        }
+        (update instanceof TableUpdate.WhileEmpty ? update.alters() : List.of(update))
+                .stream().filter(this::changesRows).forEach(each -> gate.checkWritable(each.table()));
         return store.updateTable(update);
     }
 

@@ -180,7 +180,8 @@ public final class Replica implements StateMachine {
                 writes,
                 guards,
                 new DataRemoval(catalog, writes, statistics, changes),
-                new PartitionInheritance(replicaSetId, writes, statistics, changes));
+                new PartitionInheritance(replicaSetId, writes, statistics, changes),
+                this::isEmpty);
         this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time, entries);
         this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter, time);
         this.clusterWriter = new ClusterWriter(replicaSetId, cluster, catalog, writes);
@@ -446,6 +447,14 @@ public final class Replica implements StateMachine {
             return measure(index, measure);
         }
         throw new IllegalStateException("a command without an effect: " + command);
+    }
+
+    /** A command of the catalog stands alone, so no row is staged. */
+    private boolean isEmpty(Table table) {
+        KeyRange items = table.items().all();
+        try (OrderedStore.Entries rows = store.range(items.from(), items.to(), false)) {
+            return !rows.next() && !prepared.has(items::contains);
+        }
     }
 
     private Result stageUpkeep(long index, UpkeepCommand command) {

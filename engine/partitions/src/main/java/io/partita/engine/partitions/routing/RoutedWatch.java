@@ -39,7 +39,7 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
 
     @Override
     public boolean indexesAnswerForGuards() {
-        return changes.indexesAnswerForGuards();
+        return changes.isAlone();
     }
 
     @Override

@@ -54,6 +54,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
@@ -100,6 +101,11 @@ public final class TableControl {
 
     /** Creates a table, which may be the replica of one in another region. */
     TableDescription create(TableDefinition declared, Replication replication) {
+        changes.make(creation(declared, replication));
+        return changed(declared.name());
+    }
+
+    private CatalogCommand.CreateTable creation(TableDefinition declared, Replication replication) {
         TableValidation.check(declared);
 
         TableDefinition scaled = declared.withSettings(declared.settings()
@@ -114,9 +120,7 @@ public final class TableControl {
         TableDefinition definition =
                 switched(scaled, declared.settings().stream().view());
         Placement placement = changes.placement();
-        changes.make(new CatalogCommand.CreateTable(definition, creations.next(), partitionsPerTable, placement, true));
-
-        return changed(definition.name());
+        return new CatalogCommand.CreateTable(definition, creations.next(), partitionsPerTable, placement, true);
     }
 
     public TableDescription update(TableUpdate update) {
@@ -137,6 +141,8 @@ public final class TableControl {
             return SchemaAttempts.repeat(() -> alter(redefine.on(describe(redefine.table()))));
         } else if (update instanceof TableUpdate.Alter alter) {
             return alter(alter);
+        } else if (update instanceof TableUpdate.WhileEmpty empty) {
+            changes.make(command(empty));
         } else if (update instanceof TableUpdate.Configure configure) {
             configure(configure);
         } else if (update instanceof TableUpdate.SwitchStream stream) {
@@ -199,6 +205,43 @@ public final class TableControl {
             throw StoreException.schemaChanged(alter.table());
         }
         return changed(alter.name());
+    }
+
+    private CatalogCommand command(TableUpdate.WhileEmpty change) {
+        if (!changes.isAlone()) {
+            throw TableUpdate.WhileEmpty.unsupported();
+        }
+        List<CatalogCommand.AlterTable> alters =
+                change.alters().stream().map(this::plain).toList();
+        TableDefinition altered = alters.get(0).definition();
+        if (!change.indexes().isEmpty()) {
+            TableValidation.check(
+                    altered.withIndexes(Stream.concat(altered.indexes().stream(), change.indexes().stream())
+                            .toList()));
+            new IndexCatchUp(new Tables(catalog), sets).beforeFirstIndex(change.table());
+        }
+        return new CatalogCommand.WhileEmpty(
+                change.table(),
+                change.guards() == null ? null : creation(change.guards(), Replication.NONE),
+                alters,
+                change.indexes().stream()
+                        .map(index -> new CatalogCommand.CreateIndex(change.table(), index, changes.placement()))
+                        .toList());
+    }
+
+    /** The command for a new record of a table of which no capacity, stream, history or draft has to learn. */
+    private CatalogCommand.AlterTable plain(TableUpdate.Alter alter) {
+        Table table = table(alter.table());
+        if (table.schemaVersion() != alter.version()) {
+            throw StoreException.schemaChanged(alter.table());
+        } else if (!table.definition().settings().equals(TableSettings.DEFAULT)
+                || table.journal() != null
+                || catalog.catalog().forks().concern(table)) {
+            throw TableUpdate.WhileEmpty.unsupported();
+        }
+        TableDefinition definition = table.definition().withSchema(alter.schema());
+        TableValidation.check(definition);
+        return new CatalogCommand.AlterTable(table.name(), table.version(), definition);
     }
 
     /** A conversion that changes nothing only asks whether the table can have one. */

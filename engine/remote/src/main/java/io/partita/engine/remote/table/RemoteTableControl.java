@@ -303,6 +303,8 @@ public final class RemoteTableControl {
             addReplica(add);
         } else if (update instanceof TableUpdate.DropReplica drop) {
             dropReplica(drop);
+        } else if (update instanceof TableUpdate.WhileEmpty) {
+            throw TableUpdate.WhileEmpty.unsupported();
         } else if (update instanceof TableUpdate.DetachMirror detach) {
             checkTableChanges("has mirrors");
             OwnOperations.detach(nodes, detach.table(), detach.isForced());

@@ -225,9 +225,7 @@ public final class GatedStore extends ReadThroughStore {
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
-        if (update instanceof TableUpdate.Alter alter) {
-            owners.checkClaim(alter.table(), alter.schema());
-        }
+        update.alters().forEach(alter -> owners.checkClaim(alter.table(), alter.schema()));
         TableDescription changed = store.updateTable(update);
         catalogWatch().publish();
         return changed;

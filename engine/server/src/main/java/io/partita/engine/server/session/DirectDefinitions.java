@@ -56,6 +56,12 @@ record DirectDefinitions(DirectAccess access) {
         TableDefinition now = access.tables().store().knownDefinition(name);
         if (now == null || !now.settings().equals(TableSettings.DEFAULT) || !allowsDescription(name)) {
             return false;
+        } else if (update instanceof TableUpdate.WhileEmpty empty) {
+            return empty.alters().stream().allMatch(this::allows)
+                    && (empty.guards() == null
+                            || (allowsDescription(empty.guards().name())
+                                    && allows(empty.guards().name(), Action.CREATE_TABLE, Action.TAG_RESOURCE)))
+                    && (empty.indexes().isEmpty() || allows(name, Action.UPDATE_TABLE));
         } else if (update instanceof TableUpdate.Alter alter) {
             return alter.name().equals(name)
                     && alter.conversion() == null

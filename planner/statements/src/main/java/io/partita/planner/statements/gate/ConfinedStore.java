@@ -128,7 +128,9 @@ final class ConfinedStore extends ForwardingStore {
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
-        if (update instanceof TableUpdate.Alter alter) {
+        if (update instanceof TableUpdate.WhileEmpty) {
+            throw TableUpdate.WhileEmpty.unsupported();
+        } else if (update instanceof TableUpdate.Alter alter) {
             owners.checkClaim(alter.table(), alter.schema());
             if (parents.contains(alter.table()) && alter.name().equals(alter.table())) {
                 return super.updateTable(update);

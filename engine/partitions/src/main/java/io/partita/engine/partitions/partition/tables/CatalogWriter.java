@@ -33,6 +33,7 @@ import io.partita.engine.partitions.partition.staging.StagedWrites;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class CatalogWriter {
     private final StagedGuards guards;
     private final DataRemoval removal;
     private final CopyWriter copies;
+    private final Predicate<Table> isEmpty;
 
     public CatalogWriter(
             StagedCluster cluster,
@@ -56,7 +58,9 @@ public final class CatalogWriter {
             StagedWrites writes,
             StagedGuards guards,
             DataRemoval removal,
-            PartitionInheritance inheritance) {
+            PartitionInheritance inheritance,
+            Predicate<Table> isEmpty) {
+        this.isEmpty = isEmpty;
         this.replicaSetId = catalog.replicaSetId();
         this.cluster = cluster;
         this.catalog = catalog;
@@ -111,6 +115,8 @@ public final class CatalogWriter {
             catalog.stage(catalog.staged().withDefinition(table, redefine.definition()));
         } else if (command instanceof CatalogCommand.AlterTable alter) {
             alterTable(alter);
+        } else if (command instanceof CatalogCommand.WhileEmpty together) {
+            changeEmpty(together);
         } else if (command instanceof CatalogCommand.CreateIndex create) {
             createIndex(create);
         } else if (command instanceof CatalogCommand.ActivateIndex activate) {
@@ -216,6 +222,28 @@ public final class CatalogWriter {
         checkName(table, alter.definition().name());
         catalog.stage(catalog.staged().withSchemaRecord(table, alter.definition()));
         removal.origins(table, alter.definition());
+    }
+
+    private void changeEmpty(CatalogCommand.WhileEmpty change) {
+        if (!isEmpty.test(table(change.table()))) {
+            throw StoreException.conditionFailed(null);
+        }
+        Catalog before = catalog.staged();
+        try {
+            if (change.creation() != null) {
+                createTable(change.creation());
+            }
+            change.alters().forEach(this::alterTable);
+            for (CatalogCommand.CreateIndex create : change.indexes()) {
+                createIndex(create);
+                Table table = table(change.table());
+                activateIndex(new CatalogCommand.ActivateIndex(
+                        table.id(), table.index(create.definition().name()).id()));
+            }
+        } catch (RuntimeException refusal) {
+            catalog.stage(before);
+            throw refusal;
+        }
     }
 
     private void switchTimeToLive(CatalogCommand.SwitchTimeToLive change) {

@@ -36,8 +36,8 @@ public interface CatalogChanges {
     /** The replica sets for the partitions of a new table or index. */
     Placement placement();
 
-    /** Whether a new index begins to answer for the guards and links of its key. */
-    default boolean indexesAnswerForGuards() {
+    /** Whether one replica has the catalog and all items. A new index then answers for the guards and links of its key. */
+    default boolean isAlone() {
         return false;
     }
 

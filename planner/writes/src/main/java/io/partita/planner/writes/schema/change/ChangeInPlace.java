@@ -11,6 +11,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -39,7 +40,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A change after which the rows have the same keys. For one execution. */
 final class ChangeInPlace {
@@ -198,7 +201,14 @@ final class ChangeInPlace {
         if (!(isRecordAlone || isOnline) || !isAkin()) {
             awaitWriters(() -> {});
         }
-        if (isRecordAlone) {
+        boolean addsIndexes =
+                !IndexWork.missing(target.definition(), before.definition()).isEmpty();
+        if ((addsIndexes || !isRecordAlone)
+                && EmptyTableChange.mayApply(context, before)
+                && onlyAdds(steps, capacity)
+                && new EmptyTableChange(settling, before, target).tryRun(newGuardTable(), parentsToTell(steps))) {
+            return List.of();
+        } else if (isRecordAlone) {
             alterRecord(steps);
         } else if (isOnline) {
             ChangeLease lease = new ChangeLease(context, before, true);
@@ -225,6 +235,33 @@ final class ChangeInPlace {
                         .filter(index -> !earlyIndexes.contains(index))
                         .toList()
                 : List.of();
+    }
+
+    /** Whether the table keeps its name, columns, indexes, guards and parents, and no new index has a capacity of its own. */
+    private boolean onlyAdds(Steps steps, Map<String, CapacityPlan> capacity) {
+        return !repairs
+                && target.name().equals(before.name())
+                && keepsColumns()
+                && steps.removed().isEmpty()
+                && steps.droppedIndexes().isEmpty()
+                && steps.followers().isEmpty()
+                && steps.discarded().isEmpty()
+                && !steps.sweeps()
+                && RelatedTables.parents(target.rules(), target.name())
+                        .containsAll(RelatedTables.parents(before.rules(), before.name()))
+                && capacity.values().stream().allMatch(CapacityPlan.NONE::equals);
+    }
+
+    private boolean keepsColumns() {
+        List<ColumnDefinition> former = before.definition().columns();
+        List<ColumnDefinition> next = target.definition().columns();
+        return next.size() >= former.size()
+                && IntStream.range(0, former.size())
+                        .allMatch(place ->
+                                former.get(place).name().equals(next.get(place).name())
+                                        && Objects.equals(
+                                                former.get(place).typeName(),
+                                                next.get(place).typeName()));
     }
 
     private boolean isAkin() {
@@ -496,10 +533,20 @@ final class ChangeInPlace {
 
     /** Creates the guard table, and tells the parents. */
     private void introduce(ChangeLease lease, Steps steps) {
-        if (!keepsGuards && target.rules().guards() != null) {
-            context.createIfAbsent(
-                    lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
+        TableDefinition guards = newGuardTable();
+        if (guards != null) {
+            context.createIfAbsent(lease, guards);
         }
+        completion.related().announce(lease, target.name(), parentsToTell(steps));
+    }
+
+    private @Nullable TableDefinition newGuardTable() {
+        return keepsGuards || target.rules().guards() == null
+                ? null
+                : TableDefinition.of(target.rules().guards().name(), Guards.KEY);
+    }
+
+    private Set<String> parentsToTell(Steps steps) {
         Set<String> parents = RelatedTables.parents(target.rules(), target.name());
         parents.removeIf(parent -> !steps.announces()
                 && before.rules().all(TableConstraint.ForeignKey.class).stream()
@@ -507,7 +554,7 @@ final class ChangeInPlace {
                 && built.stream()
                         .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
                                 && key.parent().equals(parent)));
-        completion.related().announce(lease, target.name(), parents);
+        return parents;
     }
 
     private void stage(ChangeLease lease, Steps steps, List<Item> rows, RowAudit audit) {

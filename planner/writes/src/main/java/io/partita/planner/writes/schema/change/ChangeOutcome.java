@@ -27,14 +27,17 @@ record ChangeOutcome(Settling settling) {
             }
             switch (lease.stage()) {
                 case PREPARING -> throw lease.isLost() ? StoreException.schemaChanged(name) : failure;
-                case COMMIT_UNKNOWN ->
-                    throw report(
-                            failure,
-                            "the change of table \"" + name
-                                    + "\" may or may not be committed; look at the table before you repeat the statement");
+                case COMMIT_UNKNOWN -> throw unknown(failure, name);
                 case COMMITTED -> finish(lease, name, failure);
             }
         }
+    }
+
+    static QueryException unknown(RuntimeException failure, String table) {
+        return report(
+                failure,
+                "the change of table \"" + table
+                        + "\" may or may not be committed; look at the table before you repeat the statement");
     }
 
     private void finish(ChangeLease lease, String name, RuntimeException failure) {

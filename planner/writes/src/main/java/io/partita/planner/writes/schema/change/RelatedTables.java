@@ -33,16 +33,19 @@ record RelatedTables(ChangeContext context, Settling settling) {
     void announce(ChangeLease lease, String child, Set<String> parents) {
         Duration delay = Duration.ZERO;
         for (String parent : parents) {
-            Duration ofParent = change(lease, parent, rules -> {
-                TableRules living = rules;
-                for (String other : rules.referrers()) {
-                    living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
-                }
-                return living.referredToBy(child);
-            });
+            Duration ofParent = change(lease, parent, rules -> withChild(rules, child));
             delay = Collections.max(List.of(delay, ofParent));
         }
         lease.outlast(delay);
+    }
+
+    /** The rules of a parent with a further child, and without those that are gone. */
+    TableRules withChild(TableRules rules, String child) {
+        TableRules living = rules;
+        for (String other : rules.referrers()) {
+            living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
+        }
+        return living.referredToBy(child);
     }
 
     private boolean exists(String table) {
