@@ -1,5 +1,6 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.partitions.command.CatalogCommand;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -11,6 +12,8 @@ final class SealedTypes {
     static Set<Class<?>> permitted(Class<?> type) {
         Set<Class<?>> leaves = new LinkedHashSet<>();
         collect(type, leaves);
+        // Only a replica that is alone takes this command, and such a replica has no log.
+        leaves.remove(CatalogCommand.WhileEmpty.class);
         return leaves;
     }
 
