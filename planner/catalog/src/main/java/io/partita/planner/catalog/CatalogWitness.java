@@ -38,18 +38,10 @@ public final class CatalogWitness {
         return watched;
     }
 
-    /** @param question holds on to nothing of its database */
     <T> T ask(Function<SqlCatalog, T> question) {
-        if (!isListening || !Thread.currentThread().equals(compiling)) {
-            stop();
-            return question.apply(plain);
-        }
         try {
             T value = question.apply(plain);
-            answers.add(new Answer(question, value));
-            if (value instanceof View) {
-                stop();
-            }
+            note(question, value);
             return value;
         } catch (RuntimeException failure) {
             // The binder may go on after it.
@@ -58,8 +50,20 @@ public final class CatalogWitness {
         }
     }
 
+    /** @param question holds on to nothing of its database */
+    void note(Function<SqlCatalog, ?> question, Object value) {
+        if (isListening && Thread.currentThread().equals(compiling) && !(value instanceof View)) {
+            answers.add(new Answer(question, value));
+        } else {
+            stop();
+        }
+    }
+
     public void stop() {
-        isListening = false;
+        // The threads that execute the plan come here too, and should not write to shared memory.
+        if (isListening) {
+            isListening = false;
+        }
     }
 
     /** Whether a table of the plan is one that the catalog has given, and not one that the binder has made from that. */

@@ -33,6 +33,7 @@ import io.partita.planner.catalog.constraint.TableIntent;
 import io.partita.planner.catalog.sample.SampledOffsets;
 import io.partita.planner.catalog.sample.TableSamples;
 import io.partita.planner.catalog.statistics.StatisticsCache;
+import io.partita.planner.catalog.table.CollectionSizes;
 import io.partita.planner.catalog.table.Column;
 import io.partita.planner.catalog.table.NameCase;
 import io.partita.planner.catalog.table.NameMatch;
@@ -706,12 +707,12 @@ public final class SqlCatalog {
      * Reads up to 100 items of the table and of each of its indexes unless it did so lately.
      */
     public SqlTable withCollectionSizes(SqlTable table) {
-        String name = table.name();
-        return table.with(
-                witness == null
-                        ? cache.collections().of(table.description())
-                        : witness.ask(other ->
-                                other.withCollectionSizes(other.table(name)).collections()));
+        CollectionSizes sizes = cache.collections().of(table.description());
+        if (witness != null) {
+            String name = table.name();
+            witness.note(other -> other.withCollectionSizes(other.table(name)).collections(), sizes);
+        }
+        return table.with(sizes);
     }
 
     /**
