@@ -28,6 +28,7 @@ import io.partita.planner.queries.read.page.ParallelPages;
 import io.partita.planner.queries.read.page.ScanPace;
 import io.partita.planner.values.session.Workers;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ final class ScanReader {
     private final PageSize.@Nullable Preview preview;
     private final @Nullable Condition filter;
     private final ScanPace pace;
+    private final AtomicLong fullPages = new AtomicLong();
 
     private ScanReader(AccessRead passing, SegmentedScan scan) {
         Demand demand = passing.demand();
@@ -146,6 +148,7 @@ final class ScanReader {
                             megabytes(segments),
                             asked -> read.store().scan(request.withOptions(asked)));
                     pace.read(page);
+                    measure(page, pageOptions.limit());
                     if (read.work() == null
                             && read.demand().isAll()
                             && options.projection().isAll()) {
@@ -156,6 +159,18 @@ final class ScanReader {
                 },
                 options,
                 size);
+    }
+
+    /** A page that ends before its limit and before its segment has a megabyte. */
+    private void measure(Page page, int limit) {
+        if (read.context().store().capabilities().hasEngine()) {
+            return;
+        }
+        if (page.lastKey() == null) {
+            read.context().scans().noteBytes(scan, fullPages.get() << 20);
+        } else if (limit == 0 || page.scannedCount() < limit) {
+            fullPages.incrementAndGet();
+        }
     }
 
     private int megabytes(int segments) {
@@ -213,7 +228,9 @@ final class ScanReader {
                 read.context().scans().latest(scan.table()).description();
         TableDescription.IndexDescription entries =
                 index == null ? null : description.indexes().get(index.name());
-        long bytes = (entries == null ? description.size() : entries.size()).bytes();
+        long bytes = Math.max(
+                (entries == null ? description.size() : entries.size()).bytes(),
+                read.context().scans().lastBytes(scan));
         boolean isFrugal = read.isFrugal(scan.table());
         long segments = isReducing() && bytes >= SPLIT_BYTES && !isFrugal
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)

@@ -77,8 +77,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -96,6 +98,7 @@ public final class PlanExecutor {
     private final Transactions transactions;
     private final UnaryOperator<SqlTable> latest;
     private final Consumer<String> doubts;
+    private final Map<String, Long> scanned;
 
     /** The store through a cache, for queries with autocommit and those of some read-only transactions; or null. */
     private final @Nullable ItemStore cached;
@@ -123,6 +126,7 @@ public final class PlanExecutor {
         this.catalog = catalog;
         this.latest = catalog::latest;
         this.doubts = catalog.statistics()::doubt;
+        this.scanned = new ConcurrentHashMap<>();
         this.workers = workers;
         this.clock = clock;
         this.transactions = transactions;
@@ -137,6 +141,7 @@ public final class PlanExecutor {
         this.catalog = other.catalog;
         this.latest = other.latest;
         this.doubts = other.doubts;
+        this.scanned = other.scanned;
         this.workers = other.workers;
         this.clock = other.clock;
         this.transactions = other.transactions;
@@ -416,7 +421,7 @@ public final class PlanExecutor {
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), latest, doubts),
+                new StatementScans(execution.options().scanLimitUnits(), latest, doubts, scanned),
                 isOfWrite,
                 ReadState.CURRENT);
     }

@@ -32,6 +32,8 @@ final class RoundTripsTest {
     private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();
     private static final Map<String, CountDownLatch> TOGETHER = new ConcurrentHashMap<>();
 
+    private static volatile boolean isSizeStale;
+
     @AutoClose
     private static final AmazonImitation AMAZON = new AmazonImitation(table -> true, false).with((request, service) -> {
         REQUESTS.add(request.operation());
@@ -44,7 +46,14 @@ final class RoundTripsTest {
                 return Answer.error(400, "ValidationException");
             }
         }
-        return service.apply(request);
+        Answer answer = service.apply(request);
+        return isSizeStale && request.is("DescribeTable")
+                ? new Answer(
+                        answer.status(),
+                        answer.headers(),
+                        answer.body().replaceAll("(\"(TableSizeBytes|ItemCount)\":)\\d+", "$10"),
+                        false)
+                : answer;
     });
 
     @BeforeAll
@@ -89,6 +98,7 @@ final class RoundTripsTest {
     void forget() {
         REQUESTS.clear();
         TOGETHER.clear();
+        isSizeStale = false;
     }
 
     /** The requests of a query whose plan and samples are known. */
@@ -116,6 +126,12 @@ final class RoundTripsTest {
 
     @Test
     void aReportOnNineMegabytesScansFourSegmentsAtOnce() throws SQLException {
+        assertThat(requestsOf("SELECT SUM(LENGTH(plate)) FROM vans", "Scan", 4)).hasSizeLessThanOrEqualTo(12);
+    }
+
+    @Test
+    void aScanShowsTheNextOneThatTheDescribedSizeIsStale() throws SQLException {
+        isSizeStale = true;
         assertThat(requestsOf("SELECT SUM(LENGTH(plate)) FROM vans", "Scan", 4)).hasSizeLessThanOrEqualTo(12);
     }
 

@@ -16,6 +16,7 @@ import io.partita.planner.values.session.Execution;
 import io.partita.planner.values.session.SessionOptions;
 import io.partita.planner.values.session.Workers;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,11 @@ public record ReadContext(
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity(), table -> {}),
+                new StatementScans(
+                        execution.options().scanLimitUnits(),
+                        UnaryOperator.identity(),
+                        table -> {},
+                        new ConcurrentHashMap<>()),
                 false,
                 ReadState.CURRENT);
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatementScans {
     private final UnaryOperator<SqlTable> latest;
     private final Consumer<String> doubts;
+    private final Map<String, Long> scanned;
     private final ScanQuota ofStatement;
 
     private volatile boolean limited;
@@ -31,8 +32,11 @@ public final class StatementScans {
      * @param limitUnits what they may cost together
      * @param latest a table as it was described last
      * @param doubts hears of a table of which a read had far more items than expected
+     * @param scanned the bytes that the last scan of each table or index has shown, for all statements
      */
-    public StatementScans(double limitUnits, UnaryOperator<SqlTable> latest, Consumer<String> doubts) {
+    public StatementScans(
+            double limitUnits, UnaryOperator<SqlTable> latest, Consumer<String> doubts, Map<String, Long> scanned) {
+        this.scanned = scanned;
         this.doubts = doubts;
         this.latest = latest;
         this.ofStatement = new ScanQuota(limitUnits);
@@ -40,7 +44,16 @@ public final class StatementScans {
 
     /** The same limits, for a statement of which nothing has begun. */
     public StatementScans afresh() {
-        return new StatementScans(ofStatement.limit(), latest, doubts);
+        return new StatementScans(ofStatement.limit(), latest, doubts, scanned);
+    }
+
+    /** The bytes that the last such scan has shown, or 0. Amazon describes the size of a table only about every six hours. */
+    public long lastBytes(SegmentedScan scan) {
+        return scanned.getOrDefault(scan.table().name() + "/" + scan.index(), 0L);
+    }
+
+    public void noteBytes(SegmentedScan scan, long bytes) {
+        scanned.put(scan.table().name() + "/" + scan.index(), bytes);
     }
 
     public void doubt(SqlTable table) {
