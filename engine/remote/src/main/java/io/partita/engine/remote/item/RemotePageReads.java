@@ -145,7 +145,8 @@ public final class RemotePageReads {
         return Stream.concat(
                         reads.queries().stream()
                                 .filter(query -> !ExpressionWriter.matchesNothing(query.key()))
-                                .map(query -> RequestJson.of("Query", wire(query, knownKeys.of(query.table())))),
+                                .map(query -> knownKeys.call(
+                                        query.table(), shape -> RequestJson.of("Query", wire(query, shape)))),
                         reads.scans().stream()
                                 .map(scan -> RequestJson.of(
                                         scan.range() == null ? "Scan" : READ_RANGE, OtherTarget.bodyOf(wire(scan)))))
