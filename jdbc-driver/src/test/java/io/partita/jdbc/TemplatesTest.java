@@ -3,6 +3,7 @@ package io.partita.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.planner.catalog.table.SqlTable;
 import io.partita.tck.fixtures.Eventually;
 import java.io.StringWriter;
 import java.lang.ref.WeakReference;
@@ -89,6 +90,24 @@ class TemplatesTest {
             assertThat(dump.toString()).contains("'until'");
             assertThat(run(connection, "SELECT datname FROM pg_database WHERE datname = 'other'"))
                     .isEqualTo("other");
+        }
+    }
+
+    @Test
+    void aCopyHasItsGuardsWithoutBuildingThem() throws SQLException {
+        try (Connection template = DriverManager.getConnection(url)) {
+            run(
+                    template,
+                    "CREATE TABLE fees (id INT PRIMARY KEY, member INT REFERENCES members)",
+                    "INSERT INTO fees VALUES (1, 1)");
+        }
+        try (Connection copy = DriverManager.getConnection(ofCopy)) {
+            SqlTable fees =
+                    copy.unwrap(SessionConnection.class).engine().catalog().table("fees");
+            assertThat(fees.rules().lackGuards(fees.description().created())).isFalse();
+            assertThatThrownBy(() -> run(copy, "DELETE FROM members")).hasFieldOrPropertyWithValue("SQLState", "23503");
+            assertThatThrownBy(() -> run(copy, "INSERT INTO members (mail) VALUES ('a')"))
+                    .hasFieldOrPropertyWithValue("SQLState", "23505");
         }
     }
 

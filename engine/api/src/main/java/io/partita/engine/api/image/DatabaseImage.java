@@ -196,11 +196,19 @@ public final class DatabaseImage {
             }
         }
 
+        // The engine would take back the claim of a table whose guard table is still missing.
+        Map<String, TableDescription> created = new HashMap<>();
+        for (TableImage table : tables) {
+            if (!kept.containsKey(table.definition().name())) {
+                created.put(table.definition().name(), target.createTable(table.definition()));
+            }
+        }
         for (TableImage table : tables) {
             TableDescription present = kept.get(table.definition().name());
             Map<PrimaryKey, Item> stored = new HashMap<>();
             if (present == null) {
-                present = GuardOwners.claim(target, target.createTable(table.definition()));
+                present =
+                        GuardOwners.claim(target, created.get(table.definition().name()));
             } else {
                 pages(target, present.name(), null)
                         .flatMap(List::stream)
