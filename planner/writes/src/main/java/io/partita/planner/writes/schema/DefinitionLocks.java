@@ -5,12 +5,15 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.catalog.UsedDefinitions;
 import io.partita.planner.plans.Plan;
+import io.partita.planner.values.error.Permitted;
 import io.partita.planner.values.error.QueryException;
 import io.partita.planner.values.session.Execution;
+import io.partita.planner.values.session.Meaning;
 import io.partita.planner.writes.lock.TransactionLocks;
 import io.partita.planner.writes.transaction.Transaction;
 import io.partita.planner.writes.transaction.Transactions;
@@ -56,13 +59,25 @@ public final class DefinitionLocks implements AutoCloseable {
         try {
             plan.steps().forEach(this::lockTables);
             // A client of a server may have an older copy of a type, or of the tables that use it.
-            if (owner().lockNames(names, execution) || (!catalog.watch().isInProcess() && all.hasType())) {
+            if (owner().lockNames(names, execution)
+                    || ((draft != null || !catalog.watch().isInProcess()) && all.hasType())) {
                 catalog.invalidateAll();
+            } else if (draft != null || all.usesSequence() || all.defined().anyMatch(this::isOfSequence)) {
+                // Another client may have committed since the binding. The catalog notices that for no sequence, and
+                // that of a draft for nothing.
+                catalog.invalidate(SystemTable.VIEWS.tableName());
             }
             return true;
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
+    }
+
+    private boolean isOfSequence(String name) {
+        return execution.options().has(Meaning.EXACT_NAMES)
+                && Permitted.answer(() -> catalog.sequences().find(name))
+                        .findAny()
+                        .isPresent();
     }
 
     /** A change locks its table later, perhaps under another owner. It waits for other drafts here, so that it holds no name that they may need. */

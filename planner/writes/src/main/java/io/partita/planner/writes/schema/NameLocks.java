@@ -23,6 +23,7 @@ final class NameLocks {
     private final SortedMap<String, LockMode> modes = new TreeMap<>();
     private final SqlCatalog catalog;
     private boolean hasType;
+    private boolean usesSequence;
 
     NameLocks(Plan.Defining plan, UsedDefinitions used, SqlCatalog catalog) {
         this.catalog = catalog;
@@ -32,6 +33,15 @@ final class NameLocks {
     /** Their locks, in the same order for all statements. */
     Stream<Lock> locks() {
         return modes.entrySet().stream().map(name -> Lock.ofName(name.getKey(), name.getValue()));
+    }
+
+    /** Those that it makes or drops. */
+    Stream<String> defined() {
+        return modes.keySet().stream().filter(name -> modes.get(name) == LockMode.FOR_UPDATE);
+    }
+
+    boolean usesSequence() {
+        return usesSequence;
     }
 
     /** Whether an enum or a domain is among them. */
@@ -109,6 +119,7 @@ final class NameLocks {
 
     private void use(SchemaObject object) {
         hasType |= object.kind() == SchemaObject.Kind.TYPE;
-        modes.putIfAbsent(object.name().toLowerCase(Locale.ROOT), LockMode.FOR_SHARE);
+        boolean isNew = modes.putIfAbsent(object.name().toLowerCase(Locale.ROOT), LockMode.FOR_SHARE) == null;
+        usesSequence |= isNew && object.kind() == SchemaObject.Kind.SEQUENCE;
     }
 }

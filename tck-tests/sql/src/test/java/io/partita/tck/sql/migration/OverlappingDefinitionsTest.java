@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two connections define objects with names from a small pool, in transactions that overlap. PostgreSQL then runs the committed statements in the
@@ -278,6 +280,31 @@ class OverlappingDefinitionsTest {
                     thread) {
                 Uninterruptibles.getUninterruptibly(step);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE SEQUENCE c", "CREATE VIEW c AS SELECT 1 AS id", "CREATE INDEX c ON b (n)"})
+    void aRenamingThatHasWaitedForItsTableSeesANewName(String definition) throws Exception {
+        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?dialect=postgresql";
+        try (Connection first = DriverManager.getConnection(url);
+                Connection second = DriverManager.getConnection(url);
+                Connection observer = DriverManager.getConnection(url);
+                ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            for (String sql : List.of(
+                    "CREATE TABLE a (id INT PRIMARY KEY)",
+                    "CREATE TABLE b (id INT PRIMARY KEY, n INT)",
+                    "BEGIN",
+                    definition,
+                    "CREATE VIEW d AS SELECT id FROM a")) {
+                rows(first, sql);
+            }
+            rows(second, "BEGIN");
+            Future<?> renaming = thread.submit(() -> rows(second, "ALTER TABLE a RENAME TO c"));
+            Eventually.holds(() -> assertThat(rows(observer, "SELECT 1 FROM pg_locks WHERE NOT granted"))
+                    .hasSize(1));
+            rows(first, "COMMIT");
+            assertThatCode(renaming::get).cause().hasFieldOrPropertyWithValue("SQLState", "42P07");
         }
     }
 
