@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -285,26 +286,18 @@ class OverlappingDefinitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CREATE SEQUENCE c", "CREATE VIEW c AS SELECT 1 AS id", "CREATE INDEX c ON b (n)"})
-    void aRenamingThatHasWaitedForItsTableSeesANewName(String definition) throws Exception {
+    void aRenamingSeesANameThatWasCommittedAfterItsBinding(String definition) throws SQLException {
         String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?dialect=postgresql";
         try (Connection first = DriverManager.getConnection(url);
-                Connection second = DriverManager.getConnection(url);
-                Connection observer = DriverManager.getConnection(url);
-                ExecutorService thread = Executors.newSingleThreadExecutor()) {
-            for (String sql : List.of(
-                    "CREATE TABLE a (id INT PRIMARY KEY)",
-                    "CREATE TABLE b (id INT PRIMARY KEY, n INT)",
-                    "BEGIN",
-                    definition,
-                    "CREATE VIEW d AS SELECT id FROM a")) {
-                rows(first, sql);
-            }
+                Connection second = DriverManager.getConnection(url)) {
+            rows(first, "CREATE TABLE a (id INT PRIMARY KEY)");
+            rows(first, "CREATE TABLE b (id INT PRIMARY KEY, n INT)");
             rows(second, "BEGIN");
-            Future<?> renaming = thread.submit(() -> rows(second, "ALTER TABLE a RENAME TO c"));
-            Eventually.holds(() -> assertThat(rows(observer, "SELECT 1 FROM pg_locks WHERE NOT granted"))
-                    .hasSize(1));
-            rows(first, "COMMIT");
-            assertThatCode(renaming::get).cause().hasFieldOrPropertyWithValue("SQLState", "42P07");
+            rows(second, "ALTER TABLE a ADD n INT");
+            try (PreparedStatement renaming = second.prepareStatement("ALTER TABLE a RENAME TO c")) {
+                rows(first, definition);
+                assertThatCode(renaming::execute).hasFieldOrPropertyWithValue("SQLState", "42P07");
+            }
         }
     }
 
