@@ -21,11 +21,11 @@ public final class CatalogWitness {
     private final SqlCatalog plain;
     private final SqlCatalog watched;
     private final long usesOfSamples;
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<Asked> answers = new ArrayList<>();
     private final Thread compiling = Thread.currentThread();
     private volatile boolean isListening = true;
 
-    private record Answer(Function<SqlCatalog, ?> question, Object value) {}
+    private record Asked(Function<SqlCatalog, ?> question, Object value) {}
 
     public CatalogWitness(SqlCatalog plain) {
         this.plain = plain;
@@ -53,7 +53,7 @@ public final class CatalogWitness {
     /** @param question holds on to nothing of its database */
     void note(Function<SqlCatalog, ?> question, Object value) {
         if (isListening && Thread.currentThread().equals(compiling) && !(value instanceof View)) {
-            answers.add(new Answer(question, value));
+            answers.add(new Asked(question, value));
         } else {
             stop();
         }
@@ -80,7 +80,7 @@ public final class CatalogWitness {
     public @Nullable Answers answers() {
         return isListening && plain.samples().uses() == usesOfSamples
                 ? new Answers(answers.stream()
-                        .map(answer -> new Answer(answer.question(), comparable(answer.value())))
+                        .map(answer -> new Asked(answer.question(), comparable(answer.value())))
                         .toList())
                 : null;
     }
@@ -105,9 +105,9 @@ public final class CatalogWitness {
 
     /** Holds on to nothing of its database. Safe to share between threads. */
     public static final class Answers {
-        private final List<Answer> expected;
+        private final List<Asked> expected;
 
-        private Answers(List<Answer> expected) {
+        private Answers(List<Asked> expected) {
             this.expected = expected;
         }
 
@@ -115,7 +115,7 @@ public final class CatalogWitness {
         public @Nullable Map<String, SqlTable> tablesIn(SqlCatalog catalog) {
             Map<String, SqlTable> tables = new HashMap<>();
             try {
-                for (Answer answer : expected) {
+                for (Asked answer : expected) {
                     Object value = answer.question().apply(catalog);
                     if (!comparable(value).equals(answer.value())) {
                         return null;

@@ -38,7 +38,7 @@ final class PlanPattern {
     record Target(SqlCatalog catalog, SessionOptions options, Map<String, SqlTable> tables) {}
 
     /** Makes one object from a target and from parts. A part is a shared object, or an earlier step. */
-    private record Step(int place, Object[] parts, BiFunction<Target, Object[], Object> making) {}
+    private record Step(int place, List<Object> parts, BiFunction<Target, Object[], Object> making) {}
 
     /** Each step comes after its parts, and the last one makes the statement. */
     private final List<Step> steps;
@@ -57,7 +57,7 @@ final class PlanPattern {
     CompiledStatement make(Target target) {
         Object[] made = new Object[steps.size()];
         for (Step step : steps) {
-            Object[] parts = step.parts().clone();
+            Object[] parts = step.parts().toArray();
             for (int place = 0; place < parts.length; place++) {
                 if (parts[place] instanceof Step earlier) {
                     parts[place] = made[earlier.place()];
@@ -73,7 +73,7 @@ final class PlanPattern {
         private final List<Step> steps = new ArrayList<>();
 
         /** A node that two others share stays one node. */
-        private final Map<Object, Object> known = new IdentityHashMap<>();
+        private final IdentityHashMap<Object, Object> known = new IdentityHashMap<>();
 
         private boolean isBound;
 
@@ -165,7 +165,7 @@ final class PlanPattern {
         }
 
         private Step step(Object[] parts, BiFunction<Target, Object[], Object> making) {
-            steps.add(new Step(steps.size(), parts, making));
+            steps.add(new Step(steps.size(), Arrays.asList(parts), making));
             return steps.get(steps.size() - 1);
         }
     }
