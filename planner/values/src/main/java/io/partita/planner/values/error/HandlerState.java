@@ -25,7 +25,7 @@ public enum HandlerState {
      */
     private static final Pattern BEYOND_LIMITS = Pattern.compile(String.join(
             "|",
-            "(?i)'(nan|[-+]?inf(inity)?)' is no (NUMBER|DOUBLE)",
+            "(?i)(?<!INT\\w{0,4} and cannot take '.{3,9}': )'(nan|[-+]?inf(inity)?)' is no (NUMBER|DOUBLE)",
             "'([-+]?infinity|\\d{5,}-\\d[^']*|\\d[^']* bc)' is no (DATE|TIMESTAMP)",
             "'24:00[:0.]*' is no TIME\\b",
             "'\\[-?\\d+:[^']*]=[^']*' is no ",
